@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import kontor.kernel.port.StripeCheckout;
 import kontor.sdk.Business;
+import kontor.sdk.KontorException;
 import kontor.sdk.Rule;
 import kontor.sdk.api.StripeApi;
 import kontor.sdk.builtin.CheckoutLink.Request;
@@ -18,6 +19,7 @@ import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Refund;
 import kontor.sdk.builtin.StripeCustomer;
+import kontor.sdk.spi.Code;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Tally;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,7 @@ class ImportedBillingTest {
                     db.create(
                             $.Payment, new Payment("p", "ada", null, "p", money("5"), Payment.Status.DUE, null, null));
                 case "declined payment" -> db.update($.Payment, "p-77", $.Payment.status.to(Payment.Status.DECLINED));
+                case "other invoice" -> db.update($.Payment, "p-77", $.Payment.invoice.to("4711"));
                 case "other amount" ->
                     db.atomically(tx -> tx.update($.Payment, "p-77", $.Payment.amount.to(money("1"))));
                 default -> db.create($.StripeCustomer, new StripeCustomer("ada", "ada@example.com", null));
@@ -80,7 +83,15 @@ class ImportedBillingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"due refund", "negative refund", "due payment", "declined payment", "other amount"})
+    @ValueSource(
+            strings = {
+                "due refund",
+                "negative refund",
+                "due payment",
+                "declined payment",
+                "other amount",
+                "other invoice"
+            })
     void aWriteThatWouldFalsifyTheBooksIsRefused(String write) {
         story.given($.Payment, PAID)
                 .when($.Tally.hit, new Tally.Hit(write, "", 0))
@@ -144,6 +155,63 @@ class ImportedBillingTest {
                         $.Refund,
                         refund -> refund.status() == Refund.Status.SUCCEEDED
                                 && refund.order().equals("p-77"));
+    }
+
+    @Test
+    void aRefundThatNamesTheInvoiceCountsForItsImportedPayment() {
+        story.given($.Invoice, invoice(Invoice.Status.PAID))
+                .given($.Payment, PAID)
+                .given($.Refund, new Refund("cash", "4710", money("90.00"), Refund.Status.SUCCEEDED, null, null))
+                .when($.Refund.process, new Refund.Process("again", "4710", money("90")))
+                .thenUpdates($.Refund, refund -> refund.status() == Refund.Status.REFUSED);
+    }
+
+    @Test
+    void aPaymentThatNamesItsAccountDifferentlyStillPaysItsInvoice() {
+        story.given($.Invoice, invoice(Invoice.Status.OPEN))
+                .given(
+                        $.Payment,
+                        new Payment(
+                                "p-77",
+                                "cus_7",
+                                "4710",
+                                null,
+                                money("90.00"),
+                                Payment.Status.SUCCEEDED,
+                                "pi_old",
+                                null))
+                .when($.Payment.charge, CHARGE)
+                .thenUpdates($.Invoice, paid -> paid.status() == Invoice.Status.PAID)
+                .then(world -> assertThat(world.charges()).isEmpty());
+    }
+
+    @Test
+    void aDebitThatStripeDoesNotKnowSaysSo() {
+        story.answering("stripe", "paymentStatus", _ -> {
+                    throw new KontorException(Code.STRIPE_REFUSED, "no such payment");
+                })
+                .given($.Payment, payment(Payment.Status.DUE, "pi_typo"))
+                .when($.Payment.check, new Payment.Check("p-77"))
+                .thenUpdates($.Payment, payment -> "KON-4220 no such payment".equals(payment.error()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLinkOfASecondInvoiceOfAPaidPeriodEndsOrReportsItsMoney(boolean isPageOpen) {
+        story.when($.Invoice.create, new Invoice.Create("ada", money("90"), null, "11"))
+                .given($.Invoice, invoice(Invoice.Status.OPEN))
+                .when($.CheckoutLink.request, Request.forInvoice("4710"))
+                .whenCustomers(
+                        ada -> assertThat(!isPageOpen || ada.open("4710")).isTrue())
+                .when($.Payment.charge, new Payment.Charge("ada:11"))
+                .whenCustomers(
+                        ada -> assertThat(isPageOpen ? ada.submit("4710", TestPaymentMethod.CARD) : ada.open("4710"))
+                                .isEqualTo(isPageOpen))
+                .after(days(1))
+                .then(world -> {
+                    assertThat(world.sent($.Payment.succeeded)).hasSize(1);
+                    assertThat(world.sent($.Payment.unexpected)).hasSize(isPageOpen ? 1 : 0);
+                });
     }
 
     @Test

@@ -149,6 +149,32 @@ class PaymentBalanceTest {
     }
 
     @Test
+    void creditNotesFollowTheOutcomeOfADispute() {
+        credited(paid().whenCustomers(bank -> bank.dispute(INVOICE, "fraudulent")), "100")
+                .whenCustomers(bank -> bank.closeDispute(INVOICE, LOST))
+                .then(world -> assertThat(note(world).status()).isEqualTo(Invoice.Status.PAID))
+                .whenCustomers(bank -> bank.closeDispute(INVOICE, WON))
+                .then(world -> assertThat(note(world).status()).isEqualTo(Invoice.Status.OPEN));
+    }
+
+    @Test
+    void collectingAgainDoesNotTakeARefundBack() {
+        var refused = lost(paid().whenCustomers(staff -> staff.refundAtStripe(INVOICE, money("30.00"))))
+                .when($.Tally.hit, REOPEN)
+                .when($.Payment.charge, CHARGE)
+                .then(refuses("send Invoice.credit for that amount"));
+
+        credited(refused, "30").when($.Payment.charge, CHARGE).then(keeps("0", "70"));
+    }
+
+    @Test
+    void aRefundUnderAnotherIdPaysOutTheNote() {
+        credited(paid(), "30")
+                .when($.Refund.process, new Refund.Process("other", INVOICE, money("30")))
+                .then(world -> assertThat(note(world).status()).isEqualTo(Invoice.Status.PAID));
+    }
+
+    @Test
     void anOrderWhoseDisputeIsLostIsNeitherReportedAsPaidNorChargedAgain() {
         var order = new Payment.Process("o", "ada", money("30"));
         story.when($.Payment.process, order)

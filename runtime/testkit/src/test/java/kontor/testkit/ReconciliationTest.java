@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.port.StripeRecords;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
@@ -112,10 +113,17 @@ class ReconciliationTest {
                 .withReconciliation()
                 .when($.Webhook.received, hook("du_1"))
                 .after(days(1))
-                .then(calls());
-        rehearse(Waiting.class).withReconciliation().after(days(1)).then(calls(StripeRecords.DISPUTES));
-        rehearse(Linking.class).withReconciliation().after(days(1)).then(calls(StripeRecords.CHECKOUTS));
+                .then(calls(StripeRecords.REFUNDS));
+        rehearse(Waiting.class)
+                .withReconciliation()
+                .after(days(1))
+                .then(calls(StripeRecords.DISPUTES, StripeRecords.REFUNDS));
+        rehearse(Linking.class)
+                .withReconciliation()
+                .after(days(1))
+                .then(calls(StripeRecords.REFUNDS, StripeRecords.CHECKOUTS));
         rehearse(Seller.class).after(days(1)).then(calls());
+        rehearse(BuiltIn.class).withReconciliation().after(days(1)).then(calls());
     }
 
     @Test
@@ -181,12 +189,12 @@ class ReconciliationTest {
     @ParameterizedTest
     @EnumSource(names = {"STRIPE_NOT_CONFIGURED", "CALL_IN_STAGING"})
     void aNodeWithoutStripeCollectsNoFailedRuns(Code code) {
-        for (var operation : List.of(StripeRecords.DISPUTES, StripeRecords.CHECKOUTS)) {
+        for (var operation : List.of(StripeRecords.DISPUTES, StripeRecords.REFUNDS, StripeRecords.CHECKOUTS)) {
             story.answering("stripe", operation, _ -> {
                 throw new KontorException(code, "no Stripe");
             });
         }
-        story.after(days(2)).then(world -> assertThat(world.runs()).hasSize(4).allMatch(run -> run.error() == null));
+        story.after(days(2)).then(world -> assertThat(world.runs()).hasSize(6).allMatch(run -> run.error() == null));
     }
 
     @Test

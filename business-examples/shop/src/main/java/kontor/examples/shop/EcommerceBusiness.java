@@ -345,8 +345,8 @@ public final class EcommerceBusiness implements Business {
         // Whoever has lost an order before gets the link instead, or a bad card would shut them out
         static boolean isFirstDecline(Order order, CheckoutLink link) {
             var lost = where($.Order.buyer.is(order.customer().id()), $.Order.status.is(CANCELLED));
-            return link.declineCode() != null
-                    && !NEEDS_CUSTOMER.contains(link.declineCode())
+            return link.intent() != null
+                    && !NEEDS_CUSTOMER.contains(requireNonNullElse(link.declineCode(), ""))
                     && db.count($.Order, lost) == 0;
         }
 

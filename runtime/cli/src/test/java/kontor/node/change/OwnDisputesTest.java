@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import kontor.kernel.Names;
 import kontor.node.Businesses;
+import kontor.sdk.builtin.StripeCustomer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ class OwnDisputesTest {
         var jar = Sources.of("books", "Books")
                 .type("books.PaymentDispute", "@Noun(verbs = \"check\") public record PaymentDispute(String id) {}")
                 .type("books.UnmatchedPayment", "@Noun public record UnmatchedPayment(String id) {}")
+                .type("books.StripeCustomer", "@Noun public record StripeCustomer(String id) {}")
                 .type("books.Books", """
                         public class Books implements Business {
                             final Rule check = on($.PaymentDispute.check, one -> {});
@@ -25,6 +27,7 @@ class OwnDisputesTest {
         var model = Businesses.load(List.of(jar)).code().model();
 
         assertThat(model.noun("PaymentDispute").noun().type().getName()).isEqualTo("books.PaymentDispute");
+        assertThat(model.noun(StripeCustomer.class)).isNull();
         assertThat(model.rules()).noneMatch(rule -> rule.name().startsWith(Names.RECONCILIATION_RULES));
     }
 }

@@ -183,7 +183,8 @@ public final class StripeConnector implements Connector {
         }
         var refusal = called.errors().refusal(operation, e);
         // The built-in rules store such a refusal and go on, so no failed run would show it.
-        if (CREATES.contains(operation) && Code.STRIPE_REFUSED.is(refusal.code())) {
+        if ((CREATES.contains(operation) || operation.equals("paymentStatus"))
+                && Code.STRIPE_REFUSED.is(refusal.code())) {
             LOG.warn("{}", refusal.toString());
         }
         return refusal;

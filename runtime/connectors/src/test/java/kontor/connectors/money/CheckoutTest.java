@@ -17,6 +17,7 @@ import kontor.connectors.stripe.StripeConnector;
 import kontor.connectors.stripe.StripeSettings;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.CallAttempt;
+import kontor.kernel.port.Connector;
 import kontor.kernel.port.StripeCheckout;
 import kontor.kernel.port.StripeCheckout.Completion;
 import kontor.kernel.port.StripeCheckout.NewSession;
@@ -221,6 +222,36 @@ class CheckoutTest {
         assertThat(list(null)).extracting(Session::state).containsExactly(state);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "payment_intent, display_bank_transfer_instructions, hosted_instructions_url, https://stripe.example/how",
+        "payment_intent, multibanco_display_details, hosted_voucher_url, https://stripe.example/how",
+        "setup_intent, verify_with_microdeposits, hosted_verification_url, https://stripe.example/how",
+        "payment_intent, redirect_to_url, url, ''"
+    })
+    void anIntentThatWaitsForTheCustomerNamesItsInstructions(String kind, String action, String field, String page)
+            throws IOException {
+        complete(create(), kind, "requires_action")
+                .putObject("next_action")
+                .putObject(action)
+                .put(field, "https://stripe.example/how");
+
+        assertThat(list(null)).extracting(Session::url).containsExactly(page);
+    }
+
+    @Test
+    void aChargeThatAnEarlierReleaseHasSentInAnotherFormIsFoundAndNotRepeated() throws IOException {
+        saveAsDefault("pm_1").put("type", "card");
+        stripe.answer(
+                "POST /v1/payment_intents",
+                Map.of(),
+                "amount=1000&customer=cus_1&automatic_payment_methods[enabled]=true&metadata[kontor_step]=charge-1",
+                "charge-1");
+
+        assertThat(charge(ADA, null, true).status()).isEqualTo("succeeded");
+        assertThat(stripe.made()).isOne();
+    }
+
     @Test
     void aFailedDebitKeepsStripesCode() throws IOException {
         complete(create(), "payment_intent", "requires_payment_method")
@@ -301,7 +332,8 @@ class CheckoutTest {
     void aThrottledSearchCreatesNobody() {
         stripe.next.put("GET /v1/customers/search", refusal(429, "rate_limit"));
 
-        assertThatIOException().isThrownBy(() -> ensure("acme"));
+        assertThatThrownBy(() -> ensure("acme")).isInstanceOf(Connector.NotYet.class);
+        assertThat(stripe.posted).isEmpty();
     }
 
     @Test

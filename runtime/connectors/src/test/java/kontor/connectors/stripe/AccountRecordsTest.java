@@ -9,6 +9,7 @@ import static kontor.sdk.Do.money;
 import static kontor.sdk.Do.on;
 import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Currency;
+import java.util.List;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.StripeRecords;
 import kontor.sdk.Business;
@@ -77,15 +79,16 @@ class AccountRecordsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "warning_needs_response, inquiry, 60, OPEN",
-        "under_review, chargeback, 60, OPEN",
-        "warning_closed, inquiry, 60, WON",
-        "won, chargeback, 60, WON",
-        "lost, chargeback, 0, LOST",
-        "prevented, block, 0, WON",
-        "prevented, resolution, 0, LOST"
+        "warning_needs_response, inquiry, 60, OPEN, INQUIRY",
+        "under_review, chargeback, 60, OPEN, CHARGEBACK",
+        "warning_closed, inquiry, 60, WON, INQUIRY",
+        "won, chargeback, 60, WON, CHARGEBACK",
+        "lost, chargeback, 0, LOST, CHARGEBACK",
+        "prevented, block, 0, WON,",
+        "prevented, resolution, 0, LOST,"
     })
-    void aStatusSaysWhoKeepsTheMoney(String word, String caseType, long due, PaymentDispute.Status status)
+    void aStatusSaysWhoKeepsTheMoney(
+            String word, String caseType, long due, PaymentDispute.Status status, PaymentDispute.Stage stage)
             throws IOException {
         dispute("1", word, caseType, due);
 
@@ -93,8 +96,27 @@ class AccountRecordsTest {
 
         var deadline = due == 0 ? null : Instant.ofEpochSecond(due);
         assertThat(read.items())
-                .containsExactly(
-                        new PaymentDispute("du_1", "ada:11", "pi_1", money("900"), YEN, "duplicate", deadline, status));
+                .containsExactly(new PaymentDispute(
+                        "du_1", "ada:11", "pi_1", money("900"), YEN, "duplicate", deadline, status, stage));
+    }
+
+    @Test
+    void aKeyThatMayNotReadDisputesGetsABalanceOnlyForAnUndisputedPayment() throws IOException {
+        WIRE.stubFor(get(urlPathEqualTo("/v1/refunds")).willReturn(okJson(page(false))));
+        WIRE.stubFor(get(urlPathEqualTo("/v1/disputes"))
+                .willReturn(okJson("{\"error\": {\"type\": \"invalid_request_error\", \"message\": \"no\"}}")
+                        .withStatus(403)));
+        for (var isDisputed : List.of(false, true)) {
+            WIRE.stubFor(get(urlPathEqualTo("/v1/payment_intents/pi_" + isDisputed))
+                    .willReturn(okJson("{\"latest_charge\": {\"id\": \"ch_1\", \"object\": \"charge\", \"disputed\": "
+                            + isDisputed + "}}")));
+        }
+
+        assertThat(stripe.call(StripeRecords.REVERSALS, Json.of("pi_false"), "k")
+                        .path("disputes"))
+                .isEmpty();
+        assertThatThrownBy(() -> stripe.call(StripeRecords.REVERSALS, Json.of("pi_true"), "k"))
+                .hasMessageContaining("refuses the key");
     }
 
     @Test

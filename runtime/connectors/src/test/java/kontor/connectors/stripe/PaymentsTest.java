@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The payments of the built-in business, through the real connector. */
 @Tag("slow")
@@ -239,15 +240,16 @@ class PaymentsTest {
                 .thenNothingCreates($.Payment);
     }
 
-    @Test
-    void anOrderIsRefundedInPartsAndNeverMoreThanWasPaid() {
-        sandboxed()
+    // The sandbox would show each repetition of a story the refunds of the one before.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOrderIsRefundedInPartsAndNeverMoreThanWasPaid(boolean crashes) {
+        (crashes ? rehearse(BuiltIn.class).afterCrashAtEveryStep() : sandboxed())
                 .when($.Payment.process, new Payment.Process("order-3", "ada@example.com", AMOUNT))
                 .when($.Refund.process, new Refund.Process("return-1", "order-3", new BigDecimal("20")))
                 .when($.Refund.process, new Refund.Process("return-1", "order-3", new BigDecimal("20")))
                 .when($.Refund.process, new Refund.Process("return-2", "order-3", new BigDecimal("9.91")))
                 .when($.Refund.process, new Refund.Process("return-3", "order-3", new BigDecimal("9.90")))
-                .afterCrashAtEveryStep()
                 .thenNothingFails()
                 .then(world -> assertThat(world.list($.Refund))
                         .extracting(refund -> Map.entry(refund.id(), refund.status()))

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import kontor.kernel.model.Json;
+import kontor.kernel.port.Connector;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.StripeApi.AccountLink;
 import kontor.sdk.api.StripeApi.AccountStatus;
@@ -293,7 +294,7 @@ class StripeConnectorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {409, 429, 500, 502, 503})
+    @ValueSource(ints = {409, 500, 502, 503})
     void theseStatusesAreTransient(int status) {
         assertThatThrownBy(() ->
                         payAnswered(error(status, "\"type\":\"api_error\",\"message\":\"try later " + KEY + "\"")))
@@ -301,6 +302,14 @@ class StripeConnectorTest {
                 .hasMessageContaining(Integer.toString(status))
                 .hasMessageNotContaining(KEY);
         // The run retries, not the client.
+        STRIPE.verify(1, postRequestedFor(anyUrl()));
+    }
+
+    @Test
+    void tooManyRequestsPostponeTheCall() {
+        assertThatThrownBy(() -> payAnswered(error(429, "\"code\":\"rate_limit\"")))
+                .isInstanceOf(Connector.NotYet.class)
+                .hasMessageContaining("429");
         STRIPE.verify(1, postRequestedFor(anyUrl()));
     }
 

@@ -181,7 +181,8 @@ final class Charging {
             throw refuse("the payment " + payment.id() + " is for an invoice; an order needs an id of its own");
         }
         if (PaymentProgress.isSettled(payment) && !isSameAmount(payment, wanted)) {
-            throw refuse("the order " + payment.id() + " is paid already, with "
+            throw refuse("the order " + payment.id() + (payment.status() == Status.DUE ? " is being paid" : " is paid")
+                    + " already, with "
                     + Amounts.text(payment.amount(), payment.currency()) + " and not "
                     + Amounts.text(wanted.amount(), wanted.currency()));
         }

@@ -44,9 +44,9 @@ final class CreditSettlement {
     }
 
     /**
-     * Closes the notes once the customer has all that they give, and opens them again for refunds that have failed.
+     * Closes the notes once the customer has all that they give, and opens them again when money has come back.
      *
-     * @param failed the ids of those refunds, which may be the ids of notes
+     * @param failed the ids of the refunds and disputes that have failed; a refund may have the id of its note
      */
     static void settle(Payment payment, BigDecimal kept, List<String> failed) {
         var invoice = Optional.ofNullable(payment.invoice())

@@ -76,60 +76,82 @@ final class DisputeChecks {
         if (!wasOpen && seen.status() == Status.OPEN) {
             return;
         }
-        var payment = known == null ? paymentOf(seen) : known.payment();
-        db.upsert(
-                $.PaymentDispute,
-                new PaymentDispute(
-                        seen.id(),
-                        payment,
-                        seen.intent(),
-                        seen.amount(),
-                        seen.currency(),
-                        seen.reason(),
-                        seen.deadline(),
-                        seen.status(),
-                        seen.stage() == null && known != null ? known.stage() : seen.stage()));
-        if (isEscalated) {
-            send(
-                    $.Payment.disputeEscalated,
-                    new Payment.DisputeEscalated(
-                            seen.id(),
-                            payment,
-                            seen.intent(),
-                            seen.amount(),
-                            seen.currency(),
-                            seen.reason(),
-                            seen.deadline()));
-        }
-        if (known != null && known.status() == Status.LOST && seen.status() == Status.WON && BALANCES.applies()) {
-            reportSecondPayment(seen);
-        }
+        var row = new PaymentDispute(
+                seen.id(),
+                known == null ? paymentOf(seen) : known.payment(),
+                seen.intent(),
+                seen.amount(),
+                seen.currency(),
+                seen.reason(),
+                seen.deadline(),
+                seen.status(),
+                seen.stage() == null && known != null ? known.stage() : seen.stage());
+        db.upsert($.PaymentDispute, row);
         if (known == null) {
             send(
                     $.Payment.disputed,
                     new Payment.Disputed(
-                            seen.id(),
-                            payment,
-                            seen.intent(),
-                            seen.amount(),
-                            seen.currency(),
-                            seen.reason(),
-                            seen.deadline(),
-                            seen.stage()));
+                            row.id(),
+                            row.payment(),
+                            row.intent(),
+                            row.amount(),
+                            row.currency(),
+                            row.reason(),
+                            row.deadline(),
+                            row.stage()));
         }
-        if (wasOpen && seen.status() != Status.OPEN) {
-            var outcome = seen.status() == Status.WON ? DisputeOutcome.WON : DisputeOutcome.LOST;
+        if (isEscalated) {
+            send(
+                    $.Payment.disputeEscalated,
+                    new Payment.DisputeEscalated(
+                            row.id(),
+                            row.payment(),
+                            row.intent(),
+                            row.amount(),
+                            row.currency(),
+                            row.reason(),
+                            row.deadline()));
+        }
+        if (row.status() != Status.OPEN && (wasOpen || known == null || known.status() != row.status())) {
+            decided(row, wasOpen);
+        }
+    }
+
+    private static void decided(PaymentDispute row, boolean wasOpen) {
+        if (wasOpen) {
+            var outcome = row.status() == Status.WON ? DisputeOutcome.WON : DisputeOutcome.LOST;
             send(
                     $.Payment.disputeClosed,
                     new Payment.DisputeClosed(
-                            seen.id(),
-                            payment,
-                            seen.intent(),
-                            seen.amount(),
-                            seen.currency(),
-                            seen.reason(),
-                            seen.deadline(),
+                            row.id(),
+                            row.payment(),
+                            row.intent(),
+                            row.amount(),
+                            row.currency(),
+                            row.reason(),
+                            row.deadline(),
                             outcome));
+        }
+        if (row.intent() instanceof String intent && BALANCES.applies()) {
+            scanFor(intent)
+                    .filter(payment -> payment.invoice() != null)
+                    .ifPresent(payment -> follow(payment, row, wasOpen));
+        }
+    }
+
+    // The outcome changes what the credit notes owe. A bank may also reverse it after the invoice was collected again.
+    private static void follow(Payment payment, PaymentDispute row, boolean wasOpen) {
+        if (!PaymentProgress.isReplaced(payment)) {
+            send($.Payment.check, new Payment.Check(payment.id()));
+        } else if (!wasOpen && row.status() == Status.WON) {
+            send(
+                    $.Payment.unexpected,
+                    new Payment.Unexpected(
+                            payment.id(),
+                            Objects.requireNonNull(payment.invoice()),
+                            payment.account(),
+                            row.amount(),
+                            payment.currency()));
         }
     }
 
@@ -141,21 +163,6 @@ final class DisputeChecks {
                                 && known.status() == Status.OPEN
                                 && seen.status() == Status.OPEN
                                 && !Objects.equals(known.deadline(), seen.deadline())));
-    }
-
-    // A bank may reverse its decision after the invoice has been collected again.
-    private static void reportSecondPayment(PaymentDispute won) {
-        Optional.ofNullable(won.intent())
-                .flatMap(DisputeChecks::scanFor)
-                .filter(PaymentProgress::isReplaced)
-                .ifPresent(payment -> send(
-                        $.Payment.unexpected,
-                        new Payment.Unexpected(
-                                payment.id(),
-                                Objects.requireNonNull(payment.invoice()),
-                                payment.account(),
-                                won.amount(),
-                                payment.currency())));
     }
 
     // The metadata may be that of another installation. A link's surplus payment has its intent as its id.

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import kontor.sdk.Db;
+import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.PaymentDispute;
+import kontor.sdk.spi.Code;
 
 /**
  * Finds the payments of an invoice or order by their fields, because an imported one may have any id. A payment that a dispute has taken
@@ -25,11 +27,48 @@ final class EarlierPayments {
     /** Returns the payments for the same invoice or order that have other ids. */
     static List<Payment> besides(Payment wanted) {
         var same = wanted.invoice() instanceof String invoice
-                ? where($.Payment.account.is(wanted.account()), $.Payment.invoice.is(invoice))
-                : where($.Payment.order.is(wanted.id()));
-        return db.list($.Payment, same).stream()
-                .filter(other -> !other.id().equals(wanted.id()))
-                .toList();
+                ? ofInvoice(invoice, wanted.account())
+                : db.list($.Payment, where($.Payment.order.is(wanted.id())));
+        return same.stream().filter(other -> !other.id().equals(wanted.id())).toList();
+    }
+
+    private static List<Payment> ofInvoice(String invoice, String account) {
+        try {
+            return db.list($.Payment, where($.Payment.invoice.is(invoice)));
+        } catch (KontorException e) {
+            // Cassandra may still be building the index.
+            if (Code.SCAN_TOO_LARGE.is(e.code())) {
+                return db.list($.Payment, where($.Payment.account.is(account), $.Payment.invoice.is(invoice)));
+            }
+            throw e;
+        }
+    }
+
+    /** Returns another valid invoice of the same account and period that is paid or being paid. An import or a write can make one. */
+    static Optional<Invoice> paidTwin(Invoice invoice, List<Invoice> ofPeriod) {
+        // Asking the other's link could wait for a run that waits for this one.
+        return ofPeriod.stream()
+                .filter(other -> !other.id().equals(invoice.id())
+                        && other.status() != Invoice.Status.VOID
+                        && other.amountAfterCredits().signum() > 0
+                        && BALANCES.applies())
+                .filter(other -> other.status() == Invoice.Status.PAID
+                        || ofInvoice(other.id(), other.account()).stream()
+                                .anyMatch(payment ->
+                                        PaymentProgress.mayBeTaken(payment) && !PaymentProgress.isReplaced(payment)))
+                .findFirst();
+    }
+
+    static Optional<Invoice> paidTwin(Invoice invoice) {
+        return invoice.period() != null && BALANCES.applies() ? paidTwin(invoice, ofPeriod(invoice)) : Optional.empty();
+    }
+
+    static List<Invoice> ofPeriod(Invoice invoice) {
+        return db.list(
+                $.Invoice,
+                where(
+                        $.Invoice.account.is(invoice.account()),
+                        $.Invoice.period.is(Objects.requireNonNull(invoice.period()))));
     }
 
     /** Returns the payment that has succeeded or is pending: the row with the wanted id, or else another. */
@@ -66,6 +105,7 @@ final class EarlierPayments {
             return true;
         }
         if (isOpen && isLost && balance.left(null).signum() <= 0) {
+            requireCredited(balance, invoice);
             setAside(balance, invoice);
             return false;
         }
@@ -83,6 +123,18 @@ final class EarlierPayments {
                             + " is disputed, so it is not known whether it pays this invoice; ask again when the dispute is closed");
         }
         return true;
+    }
+
+    // Collecting the whole invoice would take back a refund that has no credit note.
+    private static void requireCredited(PaymentBalance balance, Invoice invoice) {
+        var uncredited = balance.disputes().stream()
+                .filter(dispute -> dispute.status() == PaymentDispute.Status.LOST)
+                .map(PaymentDispute::amount)
+                .reduce(invoice.amountAfterCredits(), BigDecimal::subtract);
+        if (uncredited.signum() > 0) {
+            throw refuse(Amounts.text(uncredited, invoice.currency()) + " of the invoice " + invoice.id()
+                    + " were refunded before its dispute; send Invoice.credit for that amount, and ask again");
+        }
     }
 
     private static boolean holdsMoney(PaymentDispute dispute) {
@@ -109,7 +161,10 @@ final class EarlierPayments {
     private static void setAside(PaymentBalance balance, Invoice invoice) {
         var old = balance.payment();
         if (!old.id().equals(invoice.id())) {
-            db.update($.Payment, old.id(), $.Payment.error.to(PaymentProgress.REPLACED));
+            db.atomically(tx -> {
+                tx.update($.Payment, old.id(), $.Payment.error.to(PaymentProgress.REPLACED));
+                moveRefunds(balance, old.id(), tx);
+            });
             return;
         }
         try {
@@ -141,8 +196,12 @@ final class EarlierPayments {
                 $.Payment.status.to(Payment.Status.DECLINED),
                 $.Payment.intent.clear(),
                 $.Payment.error.to("a lost dispute has taken " + intent + " back"));
+        moveRefunds(balance, intent, tx);
+    }
+
+    private static void moveRefunds(PaymentBalance balance, String payment, Db.Transaction tx) {
         balance.rows().stream()
                 .filter(PaymentProgress::isSettled)
-                .forEach(refund -> tx.update($.Refund, refund.id(), $.Refund.order.to(intent)));
+                .forEach(refund -> tx.update($.Refund, refund.id(), $.Refund.order.to(payment)));
     }
 }

@@ -171,7 +171,8 @@ final class LinkAdvance {
         var owed = db.find($.Invoice, link.id)
                 .filter(invoice -> invoice.status() == Invoice.Status.OPEN)
                 .filter(invoice -> invoice.credited() == null
-                        || invoice.amountAfterCredits().signum() > 0);
+                        || invoice.amountAfterCredits().signum() > 0)
+                .filter(invoice -> EarlierPayments.paidTwin(invoice).isEmpty());
         owed.ifPresent(invoice -> askFor(PaymentProgress.wanted(invoice)));
         return owed.isPresent();
     }

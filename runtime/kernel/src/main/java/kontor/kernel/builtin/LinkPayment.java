@@ -155,7 +155,10 @@ final class LinkPayment {
         return db.find($.Invoice, link.id)
                 .filter(invoice -> invoice.status() == Invoice.Status.OPEN)
                 .filter(invoice -> !PaymentOutcomes.covers(payment, invoice)
-                        || !invoice.account().equalsIgnoreCase(payment.account()))
+                        || !invoice.account().equalsIgnoreCase(payment.account())
+                        || EarlierPayments.paidTwin(invoice)
+                                .filter(twin -> twin.status() == Invoice.Status.PAID)
+                                .isPresent())
                 .isPresent();
     }
 

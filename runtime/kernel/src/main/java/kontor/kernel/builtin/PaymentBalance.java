@@ -59,15 +59,21 @@ record PaymentBalance(
         }
         var balance = new PaymentBalance(
                 payment, RefundBookings.book(payment, reversals.refunds()), reversals.refunds(), reversals.disputes());
-        var failed = reversals.refunds().stream()
-                .filter(refund -> RefundBookings.status(refund.status()) == Status.REFUSED)
-                .map(refund -> Objects.requireNonNullElse(refund.refund(), refund.reference()))
-                .toList();
-        if (!PaymentProgress.isReplaced(payment)
-                && (!failed.isEmpty() || balance.kept().compareTo(payment.amount()) < 0)) {
-            CreditSettlement.settle(payment, balance.kept(), failed);
-        }
+        balance.settleNotes();
         return balance;
+    }
+
+    /** Lets the credit notes of the payment's invoice show whether the customer is still owed money. */
+    void settleNotes() {
+        if (seen != null && !PaymentProgress.isReplaced(payment)) {
+            var failed = seen.stream()
+                    .filter(refund -> statusOf(refund) == Status.REFUSED)
+                    .map(refund -> Objects.requireNonNullElse(refund.refund(), refund.reference()));
+            var won = disputes.stream()
+                    .filter(dispute -> dispute.status() == PaymentDispute.Status.WON)
+                    .map(PaymentDispute::id);
+            CreditSettlement.settle(payment, kept(), Stream.concat(failed, won).toList());
+        }
     }
 
     /** Reads the books again, but not Stripe. */

@@ -30,7 +30,7 @@ final class PaymentOutcomes {
                 || book(pending, api.stripe.paymentStatus(Objects.requireNonNull(pending.intent())));
     }
 
-    /** Does the same for any payment. One about which Stripe cannot be asked, as after an import from elsewhere, stays as it is. */
+    /** Does the same for any payment. One about which Stripe cannot be asked, as after an import with a typo, stays due and says why. */
     static boolean poll(Payment payment) {
         if (payment.status() != Status.DUE || payment.link() != null || !(payment.intent() instanceof String intent)) {
             return true;
@@ -41,6 +41,8 @@ final class PaymentOutcomes {
                     .orElse(false);
         } catch (KontorException e) {
             if (Code.STRIPE_REFUSED.is(e.code())) {
+                var isPending = where($.Payment.status.is(Status.DUE), $.Payment.intent.is(intent));
+                db.tryUpdate($.Payment, payment.id(), isPending, $.Payment.error.to(e.toString()));
                 return false;
             }
             throw e;

@@ -1,5 +1,6 @@
 package kontor.kernel.builtin;
 
+import static kontor.kernel.builtin.BuiltInVersion.BALANCES;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.where;
@@ -21,7 +22,17 @@ final class RefundBookings {
     private RefundBookings() {}
 
     static List<Refund> of(Payment payment) {
-        return db.list($.Refund, where($.Refund.order.is(payment.id())));
+        // A person names the invoice or order, and an imported payment may have another id.
+        var paid = payment.invoice() == null ? payment.order() : payment.invoice();
+        return db.list(
+                $.Refund,
+                where(
+                        paid == null
+                                        || paid.equals(payment.id())
+                                        || PaymentProgress.isReplaced(payment)
+                                        || !BALANCES.applies()
+                                ? $.Refund.order.is(payment.id())
+                                : $.Refund.order.in(payment.id(), paid)));
     }
 
     /** Returns the payment's refunds once they are booked. */

@@ -60,6 +60,9 @@ final class Refunding {
             note(refund, Status.REFUSED, null, excess);
         } else if (give(refund, payment.intent(), balance) == Status.SUCCEEDED) {
             paidOut(credit);
+            if (payment.invoice() != null && balance.seen() != null) {
+                balance.reread().settleNotes();
+            }
         }
     }
 

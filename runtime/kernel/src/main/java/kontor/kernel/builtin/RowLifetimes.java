@@ -213,8 +213,7 @@ public final class RowLifetimes {
     }
 
     private static Stream<Row> partsOfInvoice(Row row, Rows rows) {
-        var payments =
-                rows.having($.Payment, Map.of("account", row.as($.Invoice).account(), "invoice", row.id()));
+        var payments = rows.having($.Payment, Map.of("invoice", row.id()));
         return Stream.of(
                         rows.having($.Invoice, Map.of("corrects", row.id())).stream(),
                         payments.stream(),

@@ -64,28 +64,16 @@ final class VoidInvoices {
                 .map(Payment::id)
                 .filter(id -> id.matches(Pattern.quote(first) + "(~\\d+)?"))
                 .forEach(ids::add);
-        for (var other : db.list(
-                $.Invoice, where($.Invoice.account.is(invoice.account()), $.Invoice.period.is(invoice.period())))) {
-            if (other.status() == Invoice.Status.VOID) {
-                ids.add(other.id());
-            } else if (!other.id().equals(invoice.id())
-                    && other.amountAfterCredits().signum() > 0
-                    && BALANCES.applies()) {
-                requireUnpaid(other, invoice);
-            }
+        var ofPeriod = EarlierPayments.ofPeriod(invoice);
+        ofPeriod.stream().filter(other -> other.status() == Invoice.Status.VOID).forEach(other -> ids.add(other.id()));
+        if (EarlierPayments.paidTwin(invoice, ofPeriod).orElse(null) instanceof Invoice twin) {
+            throw new KontorException(
+                    Code.PERIOD_PAID,
+                    "the invoice " + invoice.id() + " is not collected, because " + twin.id()
+                            + " is for the same account and period, and is paid or being paid; void one of them");
         }
         ids.remove(invoice.id());
         return ids;
-    }
-
-    // An import or a write can give a period a second valid invoice, because it sees only its own entity.
-    private static void requireUnpaid(Invoice other, Invoice invoice) {
-        if (other.status() == Invoice.Status.PAID || paid(other.id(), other) != null) {
-            throw new KontorException(
-                    Code.PERIOD_PAID,
-                    "the invoice " + invoice.id() + " is not collected, because " + other.id()
-                            + " is for the same account and period, and is paid or being paid; void one of them");
-        }
     }
 
     /** Returns what was or may yet be paid for an invoice. Money that came outside Stripe has no intent. */

@@ -33,8 +33,9 @@ record PaymentWrites(@Nullable JsonNode old, EntityEvent event, JsonNode row) {
                     ? "is under way at Stripe, so it cannot be deleted; send Payment.check to learn its outcome"
                     : null;
         }
-        if (hasSucceeded("intent") && changes("status", "amount", "currency", "intent")) {
-            return "has succeeded at Stripe, so its status, amount and intent cannot change; send Refund.process to give it back."
+        if (hasSucceeded("intent")
+                && (changes("status", "amount", "currency", "intent") || replaces("invoice", "order"))) {
+            return "has succeeded at Stripe, so its status, amount, intent and purpose cannot change; send Refund.process to give it back."
                     + " After a lost dispute, set its invoice to open and send Payment.charge";
         }
         if (becomesInFlight("intent")) {
@@ -57,6 +58,9 @@ record PaymentWrites(@Nullable JsonNode old, EntityEvent event, JsonNode row) {
         }
         if (hasSucceeded("reference") && changes("status", "amount", "currency", "reference", "order")) {
             return "has succeeded at Stripe, so it cannot change; send Payment.check if it has failed since, or Refund.process for another refund";
+        }
+        if (old != null && isPending(old, "reference") && has(row, "refused") && row.hasNonNull("reference")) {
+            return "is under way at Stripe; cancel it there, and send Payment.check";
         }
         if (becomesInFlight("reference")) {
             return "would be due, but nothing would pay it out; send Refund.process. Store only money that has gone back in another way, as succeeded";
@@ -89,6 +93,10 @@ record PaymentWrites(@Nullable JsonNode old, EntityEvent event, JsonNode row) {
 
     private boolean changes(String... fields) {
         return Stream.of(fields).anyMatch(event.change()::has);
+    }
+
+    private boolean replaces(String... fields) {
+        return Stream.of(fields).anyMatch(field -> old != null && old.hasNonNull(field) && changes(field));
     }
 
     // Billing takes such a row for the work of a run that has not got its answer yet.

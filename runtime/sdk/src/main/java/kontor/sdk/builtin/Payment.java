@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Noun(verbs = {"succeeded", "failed", "pending", "refused"})
 @IndexedBy("intent")
+@IndexedBy("invoice")
 public record Payment(
         String id,
         @Indexed String account,
@@ -75,7 +76,7 @@ public record Payment(
 
     /** Returns whether Stripe has refused the request itself (KON-4220). The customer's bank was not asked, and the customer cannot help. */
     public boolean isRefused() {
-        return status == Status.DUE && error != null && error.startsWith(Code.STRIPE_REFUSED.id());
+        return status == Status.DUE && intent == null && error != null && error.startsWith(Code.STRIPE_REFUSED.id());
     }
 
     /** The status of a payment. */
