@@ -14,6 +14,7 @@ import kontor.sdk.Business;
 import kontor.sdk.KontorException;
 import kontor.sdk.Rule;
 import kontor.sdk.api.StripeApi;
+import kontor.sdk.builtin.CheckoutLink.Presence;
 import kontor.sdk.builtin.CheckoutLink.Request;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
@@ -116,6 +117,41 @@ class ImportedBillingTest {
                 .given($.Invoice, invoice(Invoice.Status.PAID))
                 .when($.Payment.charge, new Payment.Charge("ada:11"))
                 .thenFails("KON-4239");
+    }
+
+    @Test
+    void twoInvoicesOfOnePeriodThatAreChargedAtOnceAreCollectedOnce() {
+        story.when($.Invoice.create, new Invoice.Create("ada", money("90"), null, "11"))
+                .given($.Invoice, invoice(Invoice.Status.OPEN))
+                .whenAll($.Payment.charge, List.of(CHARGE, new Payment.Charge("ada:11")))
+                .thenFails("KON-4239")
+                .after(days(1))
+                .then(world -> assertThat(world.charges()).hasSize(1));
+    }
+
+    @Test
+    void twoInvoicesOfOnePeriodWhoseLinksTryTheSavedCardAtOnceAreCollectedOnce() {
+        story.givenPaymentMethod("ada", TestPaymentMethod.CARD)
+                .when($.Invoice.create, new Invoice.Create("ada", money("90"), null, "11"))
+                .given($.Invoice, invoice(Invoice.Status.OPEN))
+                .whenAll(
+                        $.CheckoutLink.request,
+                        List.of(
+                                Request.forInvoice("4710").tryingSavedMethod(Presence.ABSENT),
+                                Request.forInvoice("ada:11").tryingSavedMethod(Presence.ABSENT)))
+                .after(days(1))
+                .then(world -> assertThat(world.charges()).hasSize(1));
+    }
+
+    @Test
+    void aRefundThatWasImportedWithTheIdOfItsInvoiceIsNotMadeAgain() {
+        var imported = new Refund("r", "4710", money("40.00"), Refund.Status.SUCCEEDED, "re_old", null);
+        story.given($.Invoice, invoice(Invoice.Status.PAID))
+                .given($.Payment, PAID)
+                .given($.Refund, imported)
+                .when($.Refund.process, new Refund.Process("r", "4710", money("40")))
+                .thenNothingFails()
+                .thenNothingUpdates($.Refund);
     }
 
     @Test

@@ -122,6 +122,10 @@ final class Charging {
         if (current.amountAfterCredits().compareTo(invoice.amountAfterCredits()) < 0) {
             payment = db.update($.Payment, id, $.Payment.amount.to(current.amountAfterCredits()));
         }
+        if (EarlierPayments.overtaken(payment).orElse(null) instanceof KontorException refusal) {
+            PaymentOutcomes.note(payment, unsent(payment, refusal));
+            throw refusal;
+        }
         return take(payment, description(invoice));
     }
 
@@ -268,6 +272,11 @@ final class Charging {
         if (payment.amount().signum() == 0) {
             return PaymentOutcomes.with(payment, Status.SUCCEEDED, null, null, null);
         }
+        // Without a link, collect has looked already.
+        if (payment.link() != null
+                && EarlierPayments.overtaken(payment).orElse(null) instanceof KontorException refusal) {
+            return unsent(payment, refusal);
+        }
         var payer = Payers.of(payment.account());
         var wanted = new NewPaymentIntent(
                 payment.amount(),
@@ -285,7 +294,7 @@ final class Charging {
                     payment, intent.id(), intent.status(), intent.error(), intent.declineCode());
         } catch (KontorException e) {
             if (NO_PROVIDER.contains(e.code())) {
-                return PaymentOutcomes.with(payment, Status.DUE, null, e.toString(), null);
+                return unsent(payment, e);
             }
             if (Code.STRIPE_REFUSED.is(e.code()) && BALANCES.applies()) {
                 return refused(payment, e);
@@ -316,7 +325,11 @@ final class Charging {
         var method = UNUSABLE_METHOD.matcher(String.valueOf(refusal.getMessage()));
         return method.find()
                 ? PaymentOutcomes.with(payment, Status.DECLINED, null, refusal.toString(), method.group(1))
-                : PaymentOutcomes.with(payment, Status.DUE, null, refusal.toString(), null);
+                : unsent(payment, refusal);
+    }
+
+    private static Payment unsent(Payment payment, KontorException reason) {
+        return PaymentOutcomes.with(payment, Status.DUE, null, reason.toString(), null);
     }
 
     static String code(@Nullable Currency currency) {

@@ -3,6 +3,8 @@ package kontor.kernel.builtin;
 import static kontor.kernel.builtin.BuiltInVersion.BALANCES;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.refuse;
+import static kontor.sdk.Do.seconds;
+import static kontor.sdk.Do.sleep;
 import static kontor.sdk.Do.where;
 
 import java.math.BigDecimal;
@@ -22,6 +24,8 @@ import kontor.sdk.spi.Code;
  * back is set aside, so that its invoice can be collected again.
  */
 final class EarlierPayments {
+    private static final int LOOKS = 4;
+
     private EarlierPayments() {}
 
     /** Returns the payments for the same invoice or order that have other ids. */
@@ -61,6 +65,33 @@ final class EarlierPayments {
 
     static Optional<Invoice> paidTwin(Invoice invoice) {
         return invoice.period() != null && BALANCES.applies() ? paidTwin(invoice, ofPeriod(invoice)) : Optional.empty();
+    }
+
+    /**
+     * Looks for a twin again, once a payment is stored as due. Two charges that began together then see each other, and the one with the
+     * smaller id gives the other time to withdraw.
+     */
+    static Optional<KontorException> overtaken(Payment due) {
+        if (!(due.invoice() instanceof String id) || due.amount().signum() == 0 || !BALANCES.applies()) {
+            return Optional.empty();
+        }
+        for (int look = 1; ; look++) {
+            var twin = db.find($.Invoice, id).flatMap(EarlierPayments::paidTwin);
+            if (look == LOOKS
+                    || twin.filter(other -> other.status() != Invoice.Status.PAID
+                                    && other.id().compareTo(id) > 0)
+                            .isEmpty()) {
+                return twin.map(other -> periodPaid(id, other));
+            }
+            sleep(seconds(1));
+        }
+    }
+
+    static KontorException periodPaid(String invoice, Invoice twin) {
+        return new KontorException(
+                Code.PERIOD_PAID,
+                "the invoice " + invoice + " is not collected, because " + twin.id()
+                        + " is for the same account and period, and is paid or being paid; void one of them");
     }
 
     static List<Invoice> ofPeriod(Invoice invoice) {

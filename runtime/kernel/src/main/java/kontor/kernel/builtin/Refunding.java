@@ -32,8 +32,7 @@ final class Refunding {
         var id = request.id() == null ? request.order() : request.id();
         var known = db.find($.Refund, id);
         var wanted = new Refund.Process(id, paymentOf(request.order()), request.amount(), request.currency());
-        known.ifPresent(refund ->
-                requireSame(refund, isFree(refund) && refund.order().equals(request.order()) ? request : wanted));
+        known.ifPresent(refund -> requireSame(refund, refund.order().equals(request.order()) ? request : wanted));
         if (known.filter(PaymentProgress::isSettled).isPresent()) {
             return;
         }
@@ -64,10 +63,6 @@ final class Refunding {
                 balance.reread().settleNotes();
             }
         }
-    }
-
-    private static boolean isFree(Refund refund) {
-        return !PaymentProgress.mayBeGiven(refund);
     }
 
     /** Returns the id of the payment of an order or invoice. An imported one may have an id of its own. */

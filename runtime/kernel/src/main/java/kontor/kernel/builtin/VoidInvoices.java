@@ -67,10 +67,7 @@ final class VoidInvoices {
         var ofPeriod = EarlierPayments.ofPeriod(invoice);
         ofPeriod.stream().filter(other -> other.status() == Invoice.Status.VOID).forEach(other -> ids.add(other.id()));
         if (EarlierPayments.paidTwin(invoice, ofPeriod).orElse(null) instanceof Invoice twin) {
-            throw new KontorException(
-                    Code.PERIOD_PAID,
-                    "the invoice " + invoice.id() + " is not collected, because " + twin.id()
-                            + " is for the same account and period, and is paid or being paid; void one of them");
+            throw EarlierPayments.periodPaid(invoice.id(), twin);
         }
         ids.remove(invoice.id());
         return ids;
