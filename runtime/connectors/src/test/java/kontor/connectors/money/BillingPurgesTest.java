@@ -94,6 +94,22 @@ class BillingPurgesTest {
     }
 
     @Test
+    void aPollEndsQuietlyIfItsDebitWasDecidedAndPurgedWhileItSlept() {
+        stripe.savedMethod = StripeLedger.Method.DEBIT;
+        send($.Payment.process, new Payment.Process("o", CUSTOMER, money("30")));
+        for (int look = 0; look < 1000 && books.all($.Payment).getFirst().status() == Payment.Status.DUE; look++) {
+            books.node.advance(minutes(20));
+            send($.Payment.check, new Payment.Check("o"));
+        }
+        assertThat(books.runs()).anyMatch(run -> run.state() == RunState.SLEEPING);
+
+        assertThat(books.purge($.Payment, ALL)).isEmpty();
+        books.node.advance(days(2));
+
+        assertThat(books.runs()).allMatch(run -> run.state() == RunState.COMPLETED);
+    }
+
+    @Test
     void theLinkOfAnOpenInvoiceDoesNotExpire() {
         billAndCredit();
         send($.CheckoutLink.request, CheckoutLink.Request.forInvoice(INVOICE).validFor(hours(1)));

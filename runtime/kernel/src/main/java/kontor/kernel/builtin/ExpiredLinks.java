@@ -13,7 +13,6 @@ import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.CheckoutLink.Advance;
 import kontor.sdk.builtin.CheckoutLink.Reason;
 import kontor.sdk.builtin.Payment;
-import kontor.sdk.spi.Code;
 
 /** Lets a payment go on whose checkout link has expired from the store, or was purged. Only a closed link can have gone. */
 final class ExpiredLinks {
@@ -26,7 +25,7 @@ final class ExpiredLinks {
         } catch (KontorException e) {
             boolean isForPayment =
                     step.reason() != Reason.POLL && step.reason() != Reason.VISIT && step.reason() != Reason.CANCEL;
-            if (isForPayment && (Code.NO_ENTITY.is(e.code()) || Code.ENTITY_DELETED.is(e.code()))) {
+            if (isForPayment && PaymentProgress.isGone(e)) {
                 return rebuilt(step.id()).orElseThrow(() -> e);
             }
             throw e;

@@ -51,8 +51,11 @@ final class PaymentOutcomes {
 
     private static boolean book(Payment pending, Standing standing) {
         var intent = Objects.requireNonNull(pending.intent());
-        var payment = db.get($.Payment, pending.id());
-        if (payment.status() != Status.DUE || payment.link() != null || !intent.equals(payment.intent())) {
+        var payment = PaymentProgress.unlessPurged($.Payment, pending.id()).orElse(null);
+        if (payment == null
+                || payment.status() != Status.DUE
+                || payment.link() != null
+                || !intent.equals(payment.intent())) {
             return true;
         }
         var outcome = answered(payment, intent, standing.status(), standing.error(), standing.declineCode());

@@ -1,20 +1,25 @@
 package kontor.kernel.builtin;
 
 import static kontor.sdk.Do.days;
+import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.hours;
 import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.sleep;
 
 import java.math.BigDecimal;
 import java.util.Currency;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.CheckoutLink.Advance;
 import kontor.sdk.builtin.CheckoutLink.Reason;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Refund;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition;
+import kontor.sdk.words.Noun;
 import org.jspecify.annotations.Nullable;
 
 /** Describes a payment that is wanted, and tells how far one has come. */
@@ -77,6 +82,22 @@ final class PaymentProgress {
         for (int day = 0; day < DAYS && !decided.getAsBoolean(); day++) {
             sleep(days(1));
         }
+    }
+
+    /** Reads the row of a poll, which may have been decided and purged while the poll slept. Earlier releases have recorded a get. */
+    static <E> Optional<E> unlessPurged(Noun<E> noun, String id) {
+        try {
+            return Optional.of(db.get(noun, id));
+        } catch (KontorException e) {
+            if (isGone(e)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    static boolean isGone(KontorException e) {
+        return Code.NO_ENTITY.is(e.code()) || Code.ENTITY_DELETED.is(e.code());
     }
 
     /** Whether a payment has succeeded, or is pending at the provider. */

@@ -238,8 +238,10 @@ final class Refunding {
     static boolean look(Refund pending) {
         var standing = api.stripe.refundStatus(Objects.requireNonNull(pending.reference()));
         var status = RefundBookings.status(standing.status());
-        var refund = db.get($.Refund, pending.id());
-        if (refund.status() != Status.DUE || !Objects.equals(refund.reference(), pending.reference())) {
+        var refund = PaymentProgress.unlessPurged($.Refund, pending.id()).orElse(null);
+        if (refund == null
+                || refund.status() != Status.DUE
+                || !Objects.equals(refund.reference(), pending.reference())) {
             return true;
         }
         if (status != Status.DUE && BALANCES.applies()) {
