@@ -94,16 +94,16 @@ class BillingPurgesTest {
     }
 
     @Test
-    void aPollEndsQuietlyIfItsDebitWasDecidedAndPurgedWhileItSlept() {
-        stripe.savedMethod = StripeLedger.Method.DEBIT;
+    void aPollEndsQuietlyIfItsRefundWasDecidedAndPurgedWhileItSlept() {
         send($.Payment.process, new Payment.Process("o", CUSTOMER, money("30")));
-        for (int look = 0; look < 1000 && books.all($.Payment).getFirst().status() == Payment.Status.DUE; look++) {
-            books.node.advance(minutes(20));
-            send($.Payment.check, new Payment.Check("o"));
-        }
+        // Every third refund is pending for two days.
+        Stream.of("a", "b", "c").forEach(id -> send($.Refund.process, new Refund.Process(id, "o", money("5"))));
+        books.node.advance(days(2));
+        send($.Payment.check, new Payment.Check("o"));
         assertThat(books.runs()).anyMatch(run -> run.state() == RunState.SLEEPING);
 
         assertThat(books.purge($.Payment, ALL)).isEmpty();
+        assertThat(books.purge($.Refund, ALL)).isEmpty();
         books.node.advance(days(2));
 
         assertThat(books.runs()).allMatch(run -> run.state() == RunState.COMPLETED);
