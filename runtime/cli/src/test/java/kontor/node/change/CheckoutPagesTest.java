@@ -120,9 +120,8 @@ class CheckoutPagesTest {
         assertThat(stall.open(debit).body()).contains("cancelled", "still with your bank");
 
         var late = stall.sell("cyd");
-        send(
-                "request",
-                "{'id':'cyd','purpose':'order','customer':'stranger-cyd','amount':30,'expires':'2020-01-01T00:00:00Z'}");
+        send("request", "{'id':'cyd','purpose':'order','customer':'stranger-cyd','amount':30,'validFor':'PT2S'}");
+        await(() -> stall.open(late).body(), page -> page.contains("expired"));
         assertThat(stall.open(late).body())
                 .contains("expired", "Nothing was charged")
                 .doesNotContain("lamp");

@@ -168,7 +168,8 @@ class RoleLeaksTest {
         needs("operate:business:Kontor", acme.post("/runs/" + builtIn + "/retry", ""));
 
         var other = office.as("read:business:Kontor", "operate:business:Kontor");
-        assertThat(other.get("/schedules").each("rule")).containsExactly("BuiltIn.Reconciliation.checkouts");
+        assertThat(other.get("/schedules").each("rule"))
+                .containsExactlyInAnyOrder("BuiltIn.Reconciliation.checkouts", "BuiltIn.Reconciliation.payments");
         assertThat(other.get("/runs/states").json().at("/items/1").toString()).contains("\"sleeping\",\"count\":0");
         needs("read:business:Acme", other.get("/schedules/" + Office.SCHEDULE));
         needs("operate:business:Acme", other.post("/schedules/" + Office.SCHEDULE + "/pause", ""));
