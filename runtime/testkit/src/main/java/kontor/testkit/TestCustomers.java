@@ -31,9 +31,6 @@ public final class TestCustomers {
 
     /** Changes a customer's default payment method, as when a card expires. */
     public void setPaymentMethod(String customer, TestPaymentMethod method) {
-        if (method == TestPaymentMethod.TRANSFER) {
-            throw new AssertionError("a bank transfer cannot be saved; choose it on the page, with whenPays or pay");
-        }
         stripe.setDefault(customer, method.atStripe());
     }
 
@@ -71,10 +68,21 @@ public final class TestCustomers {
         return isAccepted;
     }
 
-    /** Sends the money of a {@link TestPaymentMethod#TRANSFER}. The link's next poll finds it, or {@link #report} does. */
+    /** Opens a link, chooses a bank transfer on its page and returns from it. The result says whether Stripe has accepted the page. */
+    public boolean chooseTransfer(String link) {
+        var isAccepted = open(link)
+                && tabs.get(link) instanceof String session
+                && stripe.submit(session, VirtualStripe.Method.TRANSFER, playthrough.now());
+        if (isAccepted) {
+            report(link);
+        }
+        return isAccepted;
+    }
+
+    /** Sends the money after {@link #chooseTransfer}. The link's next poll finds it, or {@link #report} does. */
     public void transfer(String link) {
         if (!stripe.receiveTransfer(link, playthrough.now())) {
-            throw new AssertionError("the link '" + link + "' awaits no bank transfer; pay it with TRANSFER first");
+            throw new AssertionError("the link '" + link + "' awaits no bank transfer; call chooseTransfer first");
         }
     }
 

@@ -18,9 +18,7 @@ public enum TestPaymentMethod {
     /** A bank debit that succeeds after five days. */
     DEBIT,
     /** A bank debit that fails after five days, with {@code insufficient_funds}. */
-    FAILING_DEBIT,
-    /** A bank transfer, which can be chosen only on the payment page. Its money arrives with {@link TestCustomers#transfer}. */
-    TRANSFER;
+    FAILING_DEBIT;
 
     @Nullable
     Method atStripe() {
@@ -30,7 +28,6 @@ public enum TestPaymentMethod {
             case SECURE_CARD -> new Method("authentication_required", false);
             case DECLINED_CARD -> new Method("generic_decline", false);
             case EXPIRED_CARD -> new Method("expired_card", false);
-            case TRANSFER -> Method.TRANSFER;
             case DEBIT -> new Method(null, true);
             case FAILING_DEBIT -> new Method("insufficient_funds", true);
         };

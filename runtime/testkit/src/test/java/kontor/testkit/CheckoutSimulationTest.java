@@ -134,9 +134,8 @@ class CheckoutSimulationTest {
             checkInvoice();
         }
 
-        // A transfer may arrive after its link has given up on it, so BooksSimulationTest judges those.
         private VirtualStripe.@Nullable Method anyMethod() {
-            return TestPaymentMethod.values()[random.nextInt(TestPaymentMethod.TRANSFER.ordinal())].atStripe();
+            return TestPaymentMethod.values()[random.nextInt(TestPaymentMethod.values().length)].atStripe();
         }
 
         private void act(String id) {

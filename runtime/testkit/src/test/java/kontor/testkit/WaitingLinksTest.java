@@ -29,7 +29,7 @@ class WaitingLinksTest {
 
     private Rehearsal instructed(int validDays) {
         return story.when($.CheckoutLink.request, ORDER.validFor(days(validDays)))
-                .whenPays("o", TestPaymentMethod.TRANSFER);
+                .whenCustomers(ada -> ada.chooseTransfer("o"));
     }
 
     @Test

@@ -12,7 +12,6 @@ import static kontor.testkit.Rehearsal.rehearse;
 import static kontor.testkit.TestPaymentMethod.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -38,10 +37,7 @@ import org.junit.jupiter.api.Test;
 /** A year of Acme Analytics, API-First and the patterns, with imperfect customers and crashes. */
 @Tag("slow")
 class YearTest {
-    /** A bank transfer cannot be saved. */
-    private static final List<TestPaymentMethod> METHODS =
-            List.copyOf(EnumSet.complementOf(EnumSet.of(TestPaymentMethod.TRANSFER)));
-
+    private static final List<TestPaymentMethod> METHODS = List.of(TestPaymentMethod.values());
     private static final String DEVELOPER = "developer@example.com";
 
     @Test

@@ -16,7 +16,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -39,10 +38,7 @@ import org.junit.jupiter.api.Tag;
 /** A year of customers who hesitate, repeat themselves and disappear, on a node that crashes. */
 @Tag("slow")
 class YearTest {
-    /** A bank transfer cannot be saved. */
-    private static final List<TestPaymentMethod> METHODS =
-            List.copyOf(EnumSet.complementOf(EnumSet.of(TestPaymentMethod.TRANSFER)));
-
+    private static final List<TestPaymentMethod> METHODS = List.of(TestPaymentMethod.values());
     private static final int VISITS = 72;
     private static final int STOCK = 1_000;
 
