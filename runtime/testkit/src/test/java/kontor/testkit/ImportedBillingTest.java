@@ -47,6 +47,7 @@ class ImportedBillingTest {
                 case "other invoice" -> db.update($.Payment, "p-77", $.Payment.invoice.to("4711"));
                 case "other amount" ->
                     db.atomically(tx -> tx.update($.Payment, "p-77", $.Payment.amount.to(money("1"))));
+                case "long intent" -> db.update($.Payment, "p-77", $.Payment.intent.to("p".repeat(2_001)));
                 default -> db.create($.StripeCustomer, new StripeCustomer("ada", "ada@example.com", null));
             }
         });
@@ -97,6 +98,13 @@ class ImportedBillingTest {
         story.given($.Payment, PAID)
                 .when($.Tally.hit, new Tally.Hit(write, "", 0))
                 .thenFails("KON-2419");
+    }
+
+    @Test
+    void aTextThatIsTooLongForAnIndexIsRefused() {
+        story.given($.Payment, payment(Payment.Status.DECLINED, "pi_old"))
+                .when($.Tally.hit, new Tally.Hit("long intent", "", 0))
+                .thenFails("KON-2422");
     }
 
     @Test

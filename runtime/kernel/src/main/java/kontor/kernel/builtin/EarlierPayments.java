@@ -31,21 +31,13 @@ final class EarlierPayments {
     /** Returns the payments for the same invoice or order that have other ids. */
     static List<Payment> besides(Payment wanted) {
         var same = wanted.invoice() instanceof String invoice
-                ? ofInvoice(invoice, wanted.account())
+                ? ofInvoice(invoice)
                 : db.list($.Payment, where($.Payment.order.is(wanted.id())));
         return same.stream().filter(other -> !other.id().equals(wanted.id())).toList();
     }
 
-    private static List<Payment> ofInvoice(String invoice, String account) {
-        try {
-            return db.list($.Payment, where($.Payment.invoice.is(invoice)));
-        } catch (KontorException e) {
-            // Cassandra may still be building the index.
-            if (Code.SCAN_TOO_LARGE.is(e.code())) {
-                return db.list($.Payment, where($.Payment.account.is(account), $.Payment.invoice.is(invoice)));
-            }
-            throw e;
-        }
+    private static List<Payment> ofInvoice(String invoice) {
+        return db.list($.Payment, where($.Payment.invoice.is(invoice)));
     }
 
     /** Returns another valid invoice of the same account and period that is paid or being paid. An import or a write can make one. */
@@ -57,7 +49,7 @@ final class EarlierPayments {
                         && other.amountAfterCredits().signum() > 0
                         && BALANCES.applies())
                 .filter(other -> other.status() == Invoice.Status.PAID
-                        || ofInvoice(other.id(), other.account()).stream()
+                        || ofInvoice(other.id()).stream()
                                 .anyMatch(payment ->
                                         PaymentProgress.mayBeTaken(payment) && !PaymentProgress.isReplaced(payment)))
                 .findFirst();

@@ -9,11 +9,9 @@ import static kontor.sdk.Do.sleep;
 import static kontor.sdk.Do.where;
 
 import java.util.regex.Pattern;
-import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.InvoiceNumbering;
-import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,29 +65,13 @@ final class Numbering {
     /** Skips imported invoices, whose references may have any form. A new series continues after them. */
     private static long free(String series, long number) {
         var ofSeries = $.Invoice.series.is(series);
-        try {
-            if (number > 1
-                    && db.count(
-                                    $.Invoice,
-                                    where(
-                                            ofSeries,
-                                            $.Invoice.number.is(number),
-                                            $.Invoice.reference
-                                                    .not(reference(series, number))
-                                                    .or($.Invoice.reference.missing())))
-                            == 0) {
-                return number;
-            }
-            return db.max($.Invoice.number, where(ofSeries))
-                    .map(highest -> Math.max(number, highest.longValue() + 1))
-                    .orElse(number);
-        } catch (KontorException e) {
-            // Cassandra may still be building the index.
-            if (Code.SCAN_TOO_LARGE.is(e.code()) && number > 1) {
-                return number;
-            }
-            throw e;
+        var isForeign = $.Invoice.reference.not(reference(series, number)).or($.Invoice.reference.missing());
+        if (number > 1 && db.count($.Invoice, where(ofSeries, $.Invoice.number.is(number), isForeign)) == 0) {
+            return number;
         }
+        return db.max($.Invoice.number, where(ofSeries, $.Invoice.number.atLeast(number)))
+                .map(highest -> highest.longValue() + 1)
+                .orElse(number);
     }
 
     private static long last(String series) {

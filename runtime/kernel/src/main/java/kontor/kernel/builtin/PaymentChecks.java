@@ -9,6 +9,7 @@ import static kontor.sdk.Do.where;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import kontor.kernel.port.StripeRecords;
 import kontor.kernel.port.StripeRecords.SeenRefund;
@@ -23,6 +24,9 @@ final class PaymentChecks {
 
     /** A refund can fail for 30 days (https://docs.stripe.com/refunds#failed-refunds), and a schedule may be late. */
     private static final int DAYS = 40;
+
+    /** For more values than this, Cassandra scans the table instead of using its index. */
+    private static final int LOOKUPS = 16;
 
     private PaymentChecks() {}
 
@@ -87,8 +91,8 @@ final class PaymentChecks {
     }
 
     private static void checkAll(List<String> intents) {
-        if (!intents.isEmpty()) {
-            db.list($.Payment, where($.Payment.intent.in(intents)))
+        for (var some : intents.stream().gather(Gatherers.windowFixed(LOOKUPS)).toList()) {
+            db.list($.Payment, where($.Payment.intent.in(some)))
                     .forEach(payment -> send($.Payment.check, new Payment.Check(payment.id())));
         }
     }

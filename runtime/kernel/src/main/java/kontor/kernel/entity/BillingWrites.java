@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies the invariants of billing to every writer: rules, requests and imports. */
 final class BillingWrites {
+    /** Cassandra indexes these texts as they are, and rejects a write with a term of more than 8 KiB. */
+    private static final int MAX_INDEXED = 2_000;
+
     private BillingWrites() {}
 
     /** Adds to a change what the node notes about it. */
@@ -30,6 +33,10 @@ final class BillingWrites {
                 || after.state() == null) {
             return decision;
         }
+        if (event.kind() != EntityEvent.Kind.DELETED && tooLong(noun, after.state()) instanceof String field) {
+            var objection = "has more than " + MAX_INDEXED + " characters in " + field + "; expected an id or a name";
+            return unless(objection, Code.VALUE_MISFIT, noun.name(), id, decision);
+        }
         var type = noun.noun().type();
         if (type == Invoice.class) {
             return unless(
@@ -45,6 +52,14 @@ final class BillingWrites {
         return type == StripeCustomer.class
                 ? unless(write.ofCustomer(), Code.VALUE_MISFIT, "Stripe customer of", id, decision)
                 : decision;
+    }
+
+    private static @Nullable String tooLong(NounModel noun, JsonNode row) {
+        return noun.indexedBy().stream()
+                .flatMap(List::stream)
+                .filter(field -> row.path(field).asText().length() > MAX_INDEXED)
+                .findFirst()
+                .orElse(null);
     }
 
     private static Decision unless(@Nullable String objection, Code code, String noun, String id, Decision decision) {

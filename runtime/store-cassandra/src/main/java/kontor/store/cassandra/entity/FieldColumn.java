@@ -76,6 +76,10 @@ public record FieldColumn(
         return !suffix.isEmpty() || !column.equals(storedName) || !keyColumn().equals(column);
     }
 
+    FieldColumn withKey(FieldKey other) {
+        return new FieldColumn(name, shape, kind, column, other, ready, storedName, suffix);
+    }
+
     /** Returns the column that holds the index key. */
     public String keyColumn() {
         return key == null || key.usesFieldColumn() ? column : "_k_" + column;

@@ -30,6 +30,8 @@ public enum FieldKey {
      * The text itself, or the prefix and a hash of a long text: an index rejects long terms, and the write with them.
      */
     WORD("text"),
+    /** The field's own column, which nodes of earlier versions fill too. Only for texts whose length the kernel limits. */
+    TEXT("text"),
     /** A time as a number. */
     NUMBER("bigint"),
     /** A decimal rounded to a double, or a duration in seconds. */
@@ -57,7 +59,7 @@ public enum FieldKey {
 
     /** Returns whether the key is the field's column itself. */
     boolean usesFieldColumn() {
-        return this == WHOLE || this == FLAG;
+        return this == WHOLE || this == FLAG || this == TEXT;
     }
 
     /** Returns whether keys have the same order as values. */
@@ -75,6 +77,12 @@ public enum FieldKey {
             case Shape.Time(var type) -> of(type);
             case Shape.ListOf _, Shape.MapOf _, Shape.Struct _, Shape.Any _ -> null;
         };
+    }
+
+    /** Returns the kind of key that needs no column of its own, or null if the shape has none. */
+    static @Nullable FieldKey inPlace(Shape shape) {
+        var key = shape instanceof Shape.Text ? TEXT : of(shape);
+        return key != null && key.usesFieldColumn() ? key : null;
     }
 
     private static @Nullable FieldKey of(Class<?> time) {
@@ -103,6 +111,7 @@ public enum FieldKey {
             case WHOLE -> value.isIntegralNumber() && value.canConvertToLong() ? (Object) value.longValue() : null;
             case FLAG -> value.isBoolean() ? (Object) value.booleanValue() : null;
             case WORD -> value.isTextual() ? word(value.textValue()) : null;
+            case TEXT -> value.isTextual() && !value.textValue().isEmpty() ? value.textValue() : null;
             case NUMBER -> time(shape, value) instanceof Long number ? number : null;
             case REAL ->
                 value.isNumber()

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kontor.kernel.backend.Columns;
 import kontor.kernel.backend.Nouns;
 import kontor.kernel.backend.Parallel;
@@ -243,30 +244,46 @@ public final class NounTables extends Nouns<NounTable> {
                 fresh);
         var fields = new ArrayList<FieldColumn>();
         var added = new ArrayList<FieldColumn>();
+        var inPlace = new ArrayList<FieldColumn>();
         for (var shape : model.fields()) {
-            var field = field(shape, shape.indexed() || isInIndex(model, shape), known, existing, taken);
+            boolean isInIndex = model.indexedBy().stream().anyMatch(names -> names.contains(shape.name()));
+            // Cassandra intersects the indexes of single fields. Nodes of earlier versions write built-in nouns
+            // without the key columns of these.
+            boolean hasKey = shape.indexed() || (isInIndex && !model.shape().isBuiltIn());
+            var field = field(shape, hasKey, known, existing, taken);
             var before = existing.get(field.storedName());
-            fields.add(field);
             if (before == null || !before.equals(column(stored, field))) {
                 added.add(field);
                 columns.add(column(stored, field));
             }
+            if (isInIndex && !hasKey && FieldKey.inPlace(shape.shape()) instanceof FieldKey key) {
+                field = field.withKey(key);
+                if (noteIndex(stored, field, existing)) {
+                    inPlace.add(field);
+                }
+            }
+            fields.add(field);
         }
         if (fresh) {
             create(relation, fields);
         } else {
             alter(relation, added);
         }
-        index(relation, fresh ? fields : added, fresh);
+        index(relation, Stream.concat(added.stream(), inPlace.stream()).toList(), fresh);
         if (model.fields().isEmpty() && fresh) {
             columns.add(new Column(model.name(), "", FieldColumn.Kind.TEXT.name(), "", null, true));
         }
         return new NounTable(model, stored, fields);
     }
 
-    // Cassandra intersects the indexes of single fields. Nodes of 0.3.0 write built-in nouns without the keys of these.
-    private static boolean isInIndex(NounModel noun, FieldShape field) {
-        return !noun.shape().isBuiltIn() && noun.indexedBy().stream().anyMatch(fields -> fields.contains(field.name()));
+    /**
+     * Records an index of a field's own column, and returns whether it is new. It has a row of its own, because a node of an earlier version
+     * would take a key in the field's row for an outdated schema.
+     */
+    private boolean noteIndex(String noun, FieldColumn field, Map<String, Column> existing) {
+        var note =
+                new Column(noun, "index of " + field.storedName(), field.kind().name(), field.column(), null, true);
+        return !note.equals(existing.get(note.field())) && columns.add(note);
     }
 
     private static FieldColumn field(

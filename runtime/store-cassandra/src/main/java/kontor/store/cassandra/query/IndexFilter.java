@@ -257,7 +257,7 @@ record IndexFilter(@Nullable Set<String> ids, List<List<Restriction>> branches, 
         // The keys of empty or long texts, and of rounded values, can also be the keys of other values.
         private boolean exact(Object wanted) {
             return switch (key) {
-                case FLAG -> true;
+                case FLAG, TEXT -> true;
                 case WORD ->
                     !wanted.equals(FieldKey.EMPTY) && !wanted.toString().contains("#");
                 case WHOLE, NUMBER, REAL -> false;

@@ -5,6 +5,7 @@ import static kontor.testkit.contract.StoreFixtures.THING;
 import static kontor.testkit.contract.StoreFixtures.created;
 import static kontor.testkit.contract.StoreFixtures.noun;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.datastax.oss.driver.api.core.CqlSession;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.kernel.backend.Parallel;
@@ -25,6 +27,7 @@ import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.where.Filter;
 import kontor.sdk.Indexed;
 import kontor.sdk.KontorException;
+import kontor.sdk.builtin.Payment;
 import kontor.sdk.words.Condition.Operator;
 import kontor.store.cassandra.CassandraStore;
 import kontor.store.cassandra.Keyspace;
@@ -67,6 +70,10 @@ final class IndexesTest {
 
     // Only rows: their histories would take ten times as long.
     private void fill(String noun, int rows) {
+        fill(noun, rows, i -> CqlChange.cell("views", (long) i));
+    }
+
+    private void fill(String noun, int rows, IntFunction<CqlChange.Cell> field) {
         var tables = new EntryApplier(new Cql(session), ShardTables.ALL);
         var kept = EntityPlans.metadataCells(created("t", "{'id':'t'}", 1).after(), 1);
         for (var chunk : Parallel.chunks(IntStream.range(0, rows).boxed().toList(), 4_000)) {
@@ -76,9 +83,7 @@ final class IndexesTest {
                             NounTable.key("t-%04d".formatted(i)),
                             Stream.concat(
                                             kept.stream(),
-                                            Stream.of(
-                                                    CqlChange.cell(NounTable.VERSION, 1L),
-                                                    CqlChange.cell("views", (long) i)))
+                                            Stream.of(CqlChange.cell(NounTable.VERSION, 1L), field.apply(i)))
                                     .toList()))
                     .toList();
             await(tables.apply(new LogEntry(0, 1, 1, 1, changes)));
@@ -100,6 +105,39 @@ final class IndexesTest {
             } while (!asked.stream().allMatch(IndexesTest::needsIndex));
             assertThat(asked).as("requests whose work has no bound").noneMatch(query -> query.contains("count(*)"));
         }
+    }
+
+    /** A payment, as a node has it that does not index its invoice. */
+    public record EarlierPayment(String id, String invoice) {}
+
+    @Test
+    void aBuiltInIndexFindsTheRowsOfAnEarlierVersionWhoseSchemaStaysUpToDate() {
+        var name = "Paid" + System.nanoTime();
+        var cql = new Cql(session);
+        var earlier = List.of(noun(name, EarlierPayment.class));
+        await(NounTables.open(cql, earlier, true));
+        var table = await(NounTables.open(cql, List.of(noun(name, Payment.class)), true))
+                .get(name);
+        fill(name, 40, i -> CqlChange.cell("invoice", "i-" + i / 2));
+        var ofInvoice = new Filter.Compare("invoice", Operator.EQ, Json.of("i-7"));
+        // A scan would exceed the ten rows, and is refused until the index is built.
+        Long found;
+        do {
+            found = await(new NounQuery(cql, table, ofInvoice, table.all(), 10)
+                    .count()
+                    .exceptionally(e -> {
+                        assertThat(e)
+                                .cause()
+                                .isInstanceOfSatisfying(
+                                        KontorException.class,
+                                        refusal -> assertThat(refusal.code()).isEqualTo("KON-3081"));
+                        return null;
+                    }));
+        } while (found == null);
+        assertThat(found).isEqualTo(2);
+        assertThatCode(() -> await(NounTables.open(cql, earlier, false))).doesNotThrowAnyException();
+        assertThatCode(() -> await(NounTables.open(cql, List.of(noun(name, Payment.class)), false)))
+                .doesNotThrowAnyException();
     }
 
     private static boolean needsIndex(String query) {
