@@ -68,7 +68,8 @@ final class CheckThenAct {
 
     private void follow(MethodKey key) {
         int index = idle.contains(key) ? -1 : code.index(key);
-        if (index < 0 || !entered.add(key)) {
+        // Nothing changes a finding once it has its three lines.
+        if (index < 0 || lines.size() == 3 || !entered.add(key)) {
             return;
         }
         int verbsBefore = verbs;

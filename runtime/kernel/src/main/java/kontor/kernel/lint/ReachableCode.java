@@ -6,7 +6,8 @@ import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.NewObjectInstruction;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -19,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class ReachableCode {
     private final Function<String, @Nullable ClassModel> classes;
     private final String home;
-    private final Map<MethodKey, Method> methods = new LinkedHashMap<>();
-    private final List<Method> waiting = new ArrayList<>();
+    private final Map<MethodKey, Integer> indexes = new HashMap<>();
+    private final List<Method> found = new ArrayList<>();
     /** Null if bodies are followed like other lambdas. */
     private final @Nullable Bodies exempt;
 
@@ -33,25 +34,29 @@ final class ReachableCode {
         this.home = body.owner().substring(0, body.owner().lastIndexOf('/') + 1);
         this.exempt = exempt;
         visit(body);
-        while (!waiting.isEmpty()) {
-            follow(waiting.removeFirst());
+        for (int next = 0; next < found.size(); next++) {
+            follow(found.get(next));
         }
     }
 
     /** Returns the part that a replay executes: without the methods that only {@link Bodies} reach. */
     ReachableCode replayed() {
-        return methods.isEmpty()
+        return found.isEmpty()
                 ? this
-                : new ReachableCode(classes, methods().getFirst().key(), new Bodies(methods::get));
+                : new ReachableCode(classes, methods().getFirst().key(), new Bodies(this::method));
     }
 
     List<Method> methods() {
-        return List.copyOf(methods.values());
+        return Collections.unmodifiableList(found);
     }
 
     /** Returns the index of a method in {@link #methods}, or -1 if it is not reachable. */
     int index(MethodKey key) {
-        return new ArrayList<>(methods.keySet()).indexOf(key);
+        return indexes.getOrDefault(key, -1);
+    }
+
+    private @Nullable Method method(MethodKey key) {
+        return indexes.get(key) instanceof Integer index ? found.get(index) : null;
     }
 
     /** Returns a class of the rule's own business, or null for any other class. */
@@ -63,16 +68,15 @@ final class ReachableCode {
     }
 
     private void visit(MethodKey key) {
-        var owner = methods.containsKey(key) ? null : own(key.owner());
+        var owner = indexes.containsKey(key) ? null : own(key.owner());
         if (owner == null) {
             return;
         }
         for (var method : owner.methods()) {
             if (method.methodName().equalsString(key.name())
                     && method.methodType().equalsString(key.descriptor())) {
-                var found = new Method(key, owner, method);
-                methods.put(key, found);
-                waiting.add(found);
+                indexes.put(key, found.size());
+                found.add(new Method(key, owner, method));
             }
         }
     }

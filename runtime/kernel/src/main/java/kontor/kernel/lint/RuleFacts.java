@@ -61,7 +61,7 @@ final class RuleFacts {
     String read(String rule, Object lambda) {
         lambdas.put(rule, lambda);
         var analysis = lambda.getClass().getNestHost() == BuiltIn.class
-                ? builtIn.computeIfAbsent(lambda.getClass(), _ -> analyze(code.read(lambda)))
+                ? builtIn.computeIfAbsent(lambda.getClass(), _ -> analyze(code.read(lambda), null))
                 : analyzeOwn(rule, code.read(lambda));
         var fingerprint = analysis.fingerprint();
         fingerprints.put(new Body(rule, lambda.getClass()), fingerprint);
@@ -86,10 +86,11 @@ final class RuleFacts {
                             .flatMap(List::stream)
                             .toList());
         }
-        return analyze(reading);
+        return analyze(reading, reading.checkThenAct());
     }
 
-    private Analysis analyze(RuleCode.Reading rule) {
+    // Nobody is warned of a race in a built-in rule, whose many paths take long to follow.
+    private Analysis analyze(RuleCode.Reading rule, CheckThenAct.@Nullable Finding race) {
         var words = new TreeSet<String>();
         var waits = new ArrayList<WaitScan.Wait>();
         for (var method : rule.methods()) {
@@ -104,8 +105,7 @@ final class RuleFacts {
                     }));
         }
         var facts = new Facts(List.copyOf(rule.does(wires)), Collections.unmodifiableSet(words), waits);
-        return new Analysis(
-                rule.fingerprint(), facts, rule.findings(), rule.checkThenAct(), UndoScan.Calls.in(rule.methods()));
+        return new Analysis(rule.fingerprint(), facts, rule.findings(), race, UndoScan.Calls.in(rule.methods()));
     }
 
     /** Adds the warnings of a scan that gets the name and the method of each rule. */
