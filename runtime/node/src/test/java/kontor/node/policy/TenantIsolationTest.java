@@ -3,6 +3,7 @@ package kontor.node.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,9 +67,15 @@ class TenantIsolationTest {
                 .forEach(ofNoun -> document.path("paths")
                         .properties()
                         .removeIf(path -> path.getKey().matches(ofNoun)));
-        var list = one.root().mcp("tools/list", "{}").path("result");
-        assertThat(list.has("nextCursor")).isFalse();
-        tools = list.path("tools");
+        tools = tools("{}");
+    }
+
+    private static ArrayNode tools(String parameters) {
+        var page = one.root().mcp("tools/list", parameters).path("result");
+        var listed = (ArrayNode) page.path("tools");
+        return page.has("nextCursor")
+                ? listed.addAll(tools("{'cursor':'" + page.path("nextCursor").asText() + "'}"))
+                : listed;
     }
 
     @AfterAll
