@@ -3,6 +3,8 @@ package kontor.compatibility;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import kontor.seeds.Repeats;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.Tag;
@@ -25,8 +27,28 @@ class ReleasedCassandraTest {
             kontor { files.place = "%s/files", personal.keys = "%<s/personal-keys" }
             """;
 
+    /** These have the format of the releases before and after them, and their embedded stores have the same kinds of rows. */
+    private static final Set<String> BETWEEN = Set.of("1aa8919", "cd435e9");
+
     static List<ReleasedStore> keyspaces() throws IOException {
-        return ReleasedStore.all("cassandra");
+        return ReleasedStore.all("cassandra").stream()
+                .filter(store -> !BETWEEN.contains(store.release()))
+                .toList();
+    }
+
+    static List<ReleasedStore> keyspacesBetween() {
+        return BETWEEN.stream()
+                .sorted()
+                .map(release -> new ReleasedStore(release, "cassandra"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("keyspacesBetween")
+    @Repeats({"ReleasedCassandraTest#aKeyspaceOpensWhole", "ReleasedDataTest"})
+    void soDoThoseOfTheReleasesBetween(ReleasedStore store, @TempDir Path released, @TempDir Path home)
+            throws Exception {
+        aKeyspaceOpensWhole(store, released, home);
     }
 
     @ParameterizedTest

@@ -6,11 +6,12 @@ import java.util.stream.Stream;
 
 /** The flags of the JVMs that tests start, which end before the C2 compiler pays off. */
 public final class ShortLivedJvm {
-    /** The sizes save full collections. */
+    /** Compiling takes a third of such a JVM's time, and less with little inlining. The other sizes save full collections. */
     public static final List<String> FLAGS = Stream.concat(
                     Stream.of(
                             "-XX:TieredStopAtLevel=1",
                             "-XX:CompileThresholdScaling=0.3",
+                            "-XX:C1MaxInlineSize=12",
                             "-XX:+UseSerialGC",
                             "-XX:MetaspaceSize=128m",
                             "-XX:ReservedCodeCacheSize=256m"),

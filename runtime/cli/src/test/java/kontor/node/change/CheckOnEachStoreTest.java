@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import kontor.seeds.Repeats;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,7 @@ class CheckOnEachStoreTest {
     }
 
     @Test
+    @Repeats({"CheckOnEachStoreTest#soIsPostgres", "CassandraStoreContractTest"})
     void soIsCassandra() throws Exception {
         check(StoreSettings.cassandra(folder, "checking"));
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
+import kontor.seeds.Repeats;
 import kontor.testkit.FreePorts;
 import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.Tag;
@@ -172,6 +173,11 @@ class MigrationsTest {
     }
 
     @Test
+    @Repeats({
+        "MigrationsTest#aNodeThatJoinsOnPostgresAlsoFillsWhatTheOtherWritesMeanwhile",
+        "EntityStorageTest#aFieldWithANewTypeHasItsValuesAndIndexAfterARebuild",
+        "CassandraMaintenanceTest#nodesThatStartAtOnceRebuildStaleRows"
+    })
     void cassandraIsFilledToo() throws Exception {
 
         try (var stage = start("one", Lender.FIRST, StoreSettings.cassandra(folder, "migrations"))) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import kontor.node.agent.Yard;
 import kontor.node.change.Operator;
+import kontor.seeds.Repeats;
 import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,10 @@ class AgentKillNineIT {
     }
 
     @Test
+    @Repeats({
+        "AgentKillNineIT#theEmbeddedStoreRepeatsNoToolAndNoAnsweredTurn",
+        "PostgresFaults#transfersKeepTheirTotalThroughAKillAndInABackup"
+    })
     void postgresRepeatsNoToolAndNoAnsweredTurn() throws Exception {
         var server = PostgresServer.shared();
         play("kontor.store { kind = postgres, postgres.url = \"postgres://%s:%s@127.0.0.1:%d/%s\" }"

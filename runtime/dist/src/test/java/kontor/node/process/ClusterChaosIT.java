@@ -128,6 +128,11 @@ class ClusterChaosIT extends ClusterUnderLoad {
 
     @Test
     @Order(8)
+    @Repeats({
+        "ClusterChaosIT#nodesAreKilledInTurn",
+        "RollingUpgradeIT#aNewNodeReplacesOneOfTheLastReleaseAndEachCoordinatesTheOther",
+        "ClusterTest#callersThatWaitForTheirRunsAreAnsweredWhileANodeJoinsAndLeavesUnderLoad"
+    })
     void nodesAreRestartedInTurn() throws IOException {
         underLoad("rolling", () -> {
             for (int i = 0; i < TURNS; i++) {
