@@ -10,6 +10,7 @@ import kontor.sdk.builtin.Payment.DisputeOutcome;
 import kontor.sdk.builtin.PaymentDispute;
 import kontor.sdk.builtin.Refund;
 import kontor.virtual.VirtualStripe;
+import org.jspecify.annotations.Nullable;
 
 /** Plays customers and Stripe at one moment of a rehearsal. A {@code link} is the id of a {@link CheckoutLink}. */
 public final class TestCustomers {
@@ -49,9 +50,12 @@ public final class TestCustomers {
      * no webhook arrives.
      */
     public boolean submit(String link, TestPaymentMethod method) {
+        return choose(link, method.atStripe());
+    }
+
+    private boolean choose(String link, VirtualStripe.@Nullable Method method) {
         var session = tabs.get(link);
-        var chosen = method.atStripe();
-        return session != null && chosen != null && stripe.submit(session, chosen, playthrough.now());
+        return session != null && method != null && stripe.submit(session, method, playthrough.now());
     }
 
     /** Tells the node to look at a link, as a webhook or a returning customer does. */
@@ -61,7 +65,11 @@ public final class TestCustomers {
 
     /** Opens a link, submits its page and returns from it. The result says whether Stripe has accepted the page. */
     public boolean pay(String link, TestPaymentMethod method) {
-        var isAccepted = open(link) && submit(link, method);
+        return complete(link, method.atStripe());
+    }
+
+    private boolean complete(String link, VirtualStripe.@Nullable Method method) {
+        var isAccepted = open(link) && choose(link, method);
         if (isAccepted) {
             report(link);
         }
@@ -70,13 +78,7 @@ public final class TestCustomers {
 
     /** Opens a link, chooses a bank transfer on its page and returns from it. The result says whether Stripe has accepted the page. */
     public boolean chooseTransfer(String link) {
-        var isAccepted = open(link)
-                && tabs.get(link) instanceof String session
-                && stripe.submit(session, VirtualStripe.Method.TRANSFER, playthrough.now());
-        if (isAccepted) {
-            report(link);
-        }
-        return isAccepted;
+        return complete(link, VirtualStripe.Method.TRANSFER);
     }
 
     /** Sends the money after {@link #chooseTransfer}. The link's next poll finds it, or {@link #report} does. */

@@ -11,13 +11,13 @@ import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Currency;
 import java.util.List;
+import kontor.connectors.LoopbackWire;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.StripeRecords;
 import kontor.sdk.Business;
@@ -40,11 +40,7 @@ class AccountRecordsTest {
             new StripeRecords.Range(Instant.EPOCH, Instant.EPOCH.plus(days(1)), null);
 
     @RegisterExtension
-    static final WireMockExtension WIRE = WireMockExtension.newInstance()
-            .options(WireMockConfiguration.wireMockConfig()
-                    .bindAddress("127.0.0.1")
-                    .dynamicPort())
-            .build();
+    static final WireMockExtension WIRE = LoopbackWire.extension();
 
     static final class Seller implements Business {
         final Rule disputed = on($.Payment.disputed, _ -> {});

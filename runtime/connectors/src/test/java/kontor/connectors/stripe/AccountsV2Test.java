@@ -13,11 +13,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import kontor.connectors.LoopbackWire;
 import kontor.kernel.model.Json;
 import kontor.sdk.api.StripeApi.AccountLink;
 import kontor.sdk.api.StripeApi.ConnectedAccount;
@@ -40,11 +40,7 @@ class AccountsV2Test {
             new NewAccountLink("acct_2", "https://acme.example/again", "https://acme.example/done");
 
     @RegisterExtension
-    static final WireMockExtension STRIPE = WireMockExtension.newInstance()
-            .options(WireMockConfiguration.wireMockConfig()
-                    .bindAddress("127.0.0.1")
-                    .dynamicPort())
-            .build();
+    static final WireMockExtension STRIPE = LoopbackWire.extension();
 
     private static ResponseDefinitionBuilder error(int status, @Nullable String code, String message) {
         var error = Json.object()

@@ -8,7 +8,6 @@ import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.math.BigDecimal;
 import java.time.Clock;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
+import kontor.connectors.LoopbackWire;
 import kontor.connectors.sandbox.Sandbox;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.sdk.builtin.$;
@@ -36,11 +36,7 @@ class CurrenciesTest {
     private static final String ADA = "ada@example.com";
 
     @RegisterExtension
-    static final WireMockExtension WIRE = WireMockExtension.newInstance()
-            .options(WireMockConfiguration.wireMockConfig()
-                    .bindAddress("127.0.0.1")
-                    .dynamicPort())
-            .build();
+    static final WireMockExtension WIRE = LoopbackWire.extension();
 
     private final Sandbox sandbox = Sandbox.start(Clock.systemUTC());
 

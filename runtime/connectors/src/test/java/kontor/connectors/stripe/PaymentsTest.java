@@ -12,7 +12,6 @@ import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import com.github.tomakehurst.wiremock.stubbing.Scenario;
@@ -22,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import kontor.connectors.LoopbackWire;
 import kontor.connectors.sandbox.Sandbox;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.sdk.KontorException;
@@ -49,11 +49,7 @@ class PaymentsTest {
     private static final Payment.Charge CHARGE = new Payment.Charge(INVOICE.id());
 
     @RegisterExtension
-    static final WireMockExtension LOSSY = WireMockExtension.newInstance()
-            .options(WireMockConfiguration.wireMockConfig()
-                    .bindAddress("127.0.0.1")
-                    .dynamicPort())
-            .build();
+    static final WireMockExtension LOSSY = LoopbackWire.extension();
 
     // One per test: the first run of each rehearsal has the same id, and with it the same idempotency keys.
     private final Sandbox sandbox = Sandbox.start(Clock.systemUTC());

@@ -11,12 +11,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.stream.Stream;
+import kontor.connectors.LoopbackWire;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.StripeApi.NewConnectedAccount;
@@ -36,11 +36,7 @@ class SavedErrorsTest {
             new NewPaymentIntent(new BigDecimal("29.90"), "eur", "cus_1", "Invoice 7");
 
     @RegisterExtension
-    static final WireMockExtension STRIPE = WireMockExtension.newInstance()
-            .options(WireMockConfiguration.wireMockConfig()
-                    .bindAddress("127.0.0.1")
-                    .dynamicPort())
-            .build();
+    static final WireMockExtension STRIPE = LoopbackWire.extension();
 
     private final StripeConnector stripe =
             new StripeConnector(new StripeSettings("sk_test", STRIPE.baseUrl(), Duration.ofMinutes(3)));

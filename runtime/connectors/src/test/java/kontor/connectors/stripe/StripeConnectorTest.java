@@ -18,7 +18,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.client.WireMock;
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.io.IOException;
@@ -28,6 +27,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import kontor.connectors.LoopbackWire;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Connector;
 import kontor.sdk.KontorException;
@@ -57,11 +57,7 @@ class StripeConnectorTest {
     private static final String KEY = "sk_test_not_to_be_seen";
 
     @RegisterExtension
-    static final WireMockExtension STRIPE = WireMockExtension.newInstance()
-            .options(WireMockConfiguration.wireMockConfig()
-                    .bindAddress("127.0.0.1")
-                    .dynamicPort())
-            .build();
+    static final WireMockExtension STRIPE = LoopbackWire.extension();
 
     private static final NewPaymentIntent WANTED =
             new NewPaymentIntent(new BigDecimal("29.90"), "eur", "cus_1", "Invoice 7");

@@ -6,7 +6,6 @@ import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -19,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import kontor.connectors.LoopbackWire;
 import kontor.connectors.sandbox.Sandbox;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.CallAttempt;
@@ -40,11 +40,7 @@ class StripeModelsTest {
     private static final String SHOP = "https://shop.example/back";
 
     @RegisterExtension
-    static final WireMockExtension WIRE = WireMockExtension.newInstance()
-            .options(WireMockConfiguration.wireMockConfig()
-                    .bindAddress("127.0.0.1")
-                    .dynamicPort())
-            .build();
+    static final WireMockExtension WIRE = LoopbackWire.extension();
 
     private final StripeModels models = new StripeModels();
     private final StripeConnector connector =

@@ -11,13 +11,13 @@ import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import kontor.connectors.LoopbackWire;
 import kontor.connectors.sandbox.Sandbox;
 import kontor.connectors.stripe.StripeTrial.Result;
 import kontor.connectors.stripe.StripeTrial.Verdict;
@@ -32,11 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code doctor --stripe} against the sandbox. Stubs in front of it play the test methods that only Stripe has. */
 class StripeTrialTest {
     @RegisterExtension
-    static final WireMockExtension WIRE = WireMockExtension.newInstance()
-            .options(WireMockConfiguration.wireMockConfig()
-                    .bindAddress("127.0.0.1")
-                    .dynamicPort())
-            .build();
+    static final WireMockExtension WIRE = LoopbackWire.extension();
 
     private final Sandbox sandbox = Sandbox.start(Clock.systemUTC());
 

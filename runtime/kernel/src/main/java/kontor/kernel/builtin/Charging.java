@@ -133,6 +133,10 @@ final class Charging {
         return "Invoice " + Objects.requireNonNullElse(invoice.reference(), invoice.id());
     }
 
+    static String orderDescription(String order) {
+        return "Order " + order;
+    }
+
     /** Charges a payment that the customer has also been asked for. */
     private static Payment besideLink(Payment wanted, String description) {
         var held = send($.CheckoutLink.advance, Advance.of(wanted, Reason.HOLD));
@@ -171,7 +175,7 @@ final class Charging {
         }
         if (paying.isEmpty()) {
             var payment = due(earlier.isEmpty() ? known : db.find($.Payment, order.order()), wanted);
-            var description = "Order " + order.order();
+            var description = orderDescription(order.order());
             if (payment.link() == null) {
                 take(payment, description);
             } else {

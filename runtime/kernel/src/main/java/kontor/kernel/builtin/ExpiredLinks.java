@@ -7,6 +7,7 @@ import static kontor.sdk.Do.now;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kontor.kernel.run.Refusals;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.CheckoutLink;
@@ -25,7 +26,7 @@ final class ExpiredLinks {
         } catch (KontorException e) {
             boolean isForPayment =
                     step.reason() != Reason.POLL && step.reason() != Reason.VISIT && step.reason() != Reason.CANCEL;
-            if (isForPayment && PaymentProgress.isGone(e)) {
+            if (isForPayment && Refusals.isGone(e.code())) {
                 return rebuilt(step.id()).orElseThrow(() -> e);
             }
             throw e;
@@ -64,7 +65,7 @@ final class ExpiredLinks {
                                 ? db.find($.Invoice, payment.id())
                                         .map(Charging::description)
                                         .orElse("")
-                                : "Order " + payment.id(),
+                                : Charging.orderDescription(payment.id()),
                         false,
                         null),
                 new CheckoutLink.Progress(null, null, payment, booked, false, !isPaid, now(), null, null));
