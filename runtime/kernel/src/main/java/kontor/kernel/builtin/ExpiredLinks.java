@@ -7,7 +7,6 @@ import static kontor.sdk.Do.now;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import kontor.kernel.run.Refusals;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.CheckoutLink;
@@ -26,7 +25,7 @@ final class ExpiredLinks {
         } catch (KontorException e) {
             boolean isForPayment =
                     step.reason() != Reason.POLL && step.reason() != Reason.VISIT && step.reason() != Reason.CANCEL;
-            if (isForPayment && Refusals.isGone(e.code())) {
+            if (isForPayment && PaymentProgress.isGone(e)) {
                 return rebuilt(step.id()).orElseThrow(() -> e);
             }
             throw e;

@@ -10,7 +10,6 @@ import java.math.BigDecimal;
 import java.util.Currency;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import kontor.kernel.run.Refusals;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.CheckoutLink.Advance;
@@ -18,6 +17,7 @@ import kontor.sdk.builtin.CheckoutLink.Reason;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Refund;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Noun;
 import org.jspecify.annotations.Nullable;
@@ -89,11 +89,15 @@ final class PaymentProgress {
         try {
             return Optional.of(db.get(noun, id));
         } catch (KontorException e) {
-            if (Refusals.isGone(e.code())) {
+            if (isGone(e)) {
                 return Optional.empty();
             }
             throw e;
         }
+    }
+
+    static boolean isGone(KontorException e) {
+        return Code.NO_ENTITY.is(e.code()) || Code.ENTITY_DELETED.is(e.code());
     }
 
     /** Whether a payment has succeeded, or is pending at the provider. */

@@ -29,19 +29,13 @@ public final class Refusals {
         };
     }
 
-    /** Returns whether a refusal says that an entity was never stored, or has been deleted. */
-    @ApiStatus.Internal
-    public static boolean isGone(String code) {
-        return Code.NO_ENTITY.is(code) || Code.ENTITY_DELETED.is(code);
-    }
-
     /**
      * Returns the reason for a refusal in words that an outsider may read. Only a rule's own refusal is written for its caller; others quote
      * rows, their owners, or a partner's answer.
      */
     @ApiStatus.Internal
     public static String withoutDetails(String code) {
-        if (isGone(code)) {
+        if (Code.NO_ENTITY.is(code) || Code.ENTITY_DELETED.is(code)) {
             return "something that the call needs does not exist";
         }
         if (Code.ENTITY_EXISTS.is(code) || Code.VALUE_TAKEN.is(code)) {
