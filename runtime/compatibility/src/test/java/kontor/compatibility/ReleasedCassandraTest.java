@@ -27,8 +27,8 @@ class ReleasedCassandraTest {
             kontor { files.place = "%s/files", personal.keys = "%<s/personal-keys" }
             """;
 
-    /** These have the format of the releases before and after them, and their embedded stores have the same kinds of rows. */
-    private static final Set<String> BETWEEN = Set.of("1aa8919", "cd435e9");
+    /** These have the format of the first release, and their embedded stores have the same kinds of rows. */
+    private static final Set<String> BETWEEN = Set.of("1aa8919", "cd435e9", "774a409");
 
     static List<ReleasedStore> keyspaces() throws IOException {
         return ReleasedStore.all("cassandra").stream()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import kontor.kernel.model.Json;
+import kontor.seeds.Repeats;
 import kontor.seeds.ShortLivedJvm;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
@@ -110,6 +111,10 @@ class BenchIT {
     }
 
     @Test
+    @Repeats({
+        "RollingUpgradeIT#aNewNodeReplacesOneOfTheLastReleaseAndEachCoordinatesTheOther",
+        "BenchIT#aCommitLatencyDelaysEveryCommitOfPostgres"
+    })
     void aRollingRestartUnderLoadFailsNoRequestAndIsPlotted(@TempDir Path folder) {
         var command = Command.run(
                 "rolling",

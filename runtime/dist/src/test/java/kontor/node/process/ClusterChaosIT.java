@@ -87,6 +87,11 @@ class ClusterChaosIT extends ClusterUnderLoad {
 
     @Test
     @Order(3)
+    @Repeats({
+        "PostgresFaults#aNodeIsFrozenBetweenACommitAndItsAcknowledgementAndComesBack",
+        "ShardLogTest#aFencedOwnersLateEntryHasASequenceThatItDoesNotOwn",
+        "CassandraStoreContractTest"
+    })
     void aNodeStandsStillBetweenAWriteAndItsAcknowledgement() throws IOException {
         underLoad("between", () -> freezeBeforeAcknowledgement(1));
     }

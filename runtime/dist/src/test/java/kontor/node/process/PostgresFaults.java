@@ -76,6 +76,10 @@ abstract class PostgresFaults extends ClusterUnderLoad {
 
     @Test
     @Order(0)
+    @Repeats({
+        "PostgresFaults#transfersKeepTheirTotalThroughAKillAndInABackup",
+        "ClusterBackupTest#everythingThatIsWrittenDuringTheCopyIsInTheArchive"
+    })
     void backupsUnderLoadRefuseNobodyAndEachRestoresEveryEffectOnce() throws Exception {
         primary.execute("postgres", "CREATE DATABASE restored OWNER " + ROLE);
         var url = "postgres://%s:%s@127.0.0.1:%d/restored".formatted(ROLE, PASSWORD, primary.port());
