@@ -10,7 +10,6 @@ import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.time.Duration;
@@ -29,11 +28,7 @@ class SlackConnectorTest {
     private static final String METHOD = "/api/chat.postMessage";
 
     @RegisterExtension
-    static final WireMockExtension SLACK = WireMockExtension.newInstance()
-            .options(WireMockConfiguration.wireMockConfig()
-                    .bindAddress("127.0.0.1")
-                    .dynamicPort())
-            .build();
+    static final WireMockExtension SLACK = LoopbackWire.extension();
 
     private static Handed deliver(String text) {
         return deliver(text, Duration.ofMinutes(3));

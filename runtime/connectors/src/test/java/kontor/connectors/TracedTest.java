@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -49,11 +48,7 @@ class TracedTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @RegisterExtension
-    static final WireMockExtension SERVER = WireMockExtension.newInstance()
-            .options(WireMockConfiguration.wireMockConfig()
-                    .bindAddress("127.0.0.1")
-                    .dynamicPort())
-            .build();
+    static final WireMockExtension SERVER = LoopbackWire.extension();
 
     private static Connector fetch() {
         return new FetchConnector(new FetchSettings(TIMEOUT, 10_000, List.of("127.0.0.1"), Map.of(), Map.of()));

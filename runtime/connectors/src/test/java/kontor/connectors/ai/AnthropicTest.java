@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.io.IOException;
+import kontor.connectors.LoopbackWire;
 import kontor.connectors.ai.AiSettings.Provider.Kind;
 import kontor.connectors.ai.AiSettings.Provider.Structured;
 import kontor.kernel.model.Json;
@@ -38,7 +39,7 @@ class AnthropicTest {
     private static final String METHOD = "/v1/messages";
 
     @RegisterExtension
-    static final WireMockExtension SERVER = ModelServer.extension();
+    static final WireMockExtension SERVER = LoopbackWire.extension();
 
     private static JsonNode ask(@Nullable JsonNode schema) throws Exception {
         return ModelServer.ask(connector(SERVER, Kind.ANTHROPIC, KEY, Structured.SCHEMA), schema);

@@ -1,7 +1,6 @@
 package kontor.connectors.ai;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -34,14 +33,6 @@ final class ModelServer {
     private static final BigDecimal OUTPUT = new BigDecimal("10");
 
     private ModelServer() {}
-
-    static WireMockExtension extension() {
-        return WireMockExtension.newInstance()
-                .options(WireMockConfiguration.wireMockConfig()
-                        .bindAddress("127.0.0.1")
-                        .dynamicPort())
-                .build();
-    }
 
     /** A connector with one provider, {@code acme}, that serves {@code model} under the name {@code model-1}. */
     static AiConnector connector(WireMockExtension server, Kind kind, @Nullable String key, Structured structured) {

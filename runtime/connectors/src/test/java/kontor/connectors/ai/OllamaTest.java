@@ -19,6 +19,7 @@ import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.io.IOException;
 import java.time.Duration;
+import kontor.connectors.LoopbackWire;
 import kontor.connectors.ai.AiSettings.Provider.Kind;
 import kontor.connectors.ai.AiSettings.Provider.Limit;
 import kontor.connectors.ai.AiSettings.Provider.Structured;
@@ -37,7 +38,7 @@ class OllamaTest {
     private static final String LONG = "Answer in French. " + "lamp ".repeat(5_000);
 
     @RegisterExtension
-    static final WireMockExtension SERVER = ModelServer.extension();
+    static final WireMockExtension SERVER = LoopbackWire.extension();
 
     private static AiConnector connector(Kind kind, int context) {
         return ModelServer.connector(

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import kontor.connectors.LoopbackWire;
 import kontor.connectors.ai.AiSettings.Provider;
 import kontor.connectors.ai.AiSettings.Provider.Kind;
 import kontor.connectors.ai.AiSettings.Provider.Limit;
@@ -47,7 +48,7 @@ class OpenAiTest {
     private static final String METHOD = "/v1/chat/completions";
 
     @RegisterExtension
-    static final WireMockExtension SERVER = ModelServer.extension();
+    static final WireMockExtension SERVER = LoopbackWire.extension();
 
     private static JsonNode ask(@Nullable JsonNode schema) throws Exception {
         return ModelServer.ask(connector(SERVER, Kind.OPENAI, KEY, Structured.SCHEMA), schema);

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.math.BigDecimal;
 import java.util.stream.IntStream;
+import kontor.connectors.LoopbackWire;
 import kontor.connectors.ai.AiSettings.Provider.Kind;
 import kontor.connectors.ai.AiSettings.Provider.Structured;
 import kontor.kernel.Names;
@@ -41,7 +42,7 @@ class ToolCallingTest {
              {'type':'tool_use','id':'b','name':'pay','input':{}}]""";
 
     @RegisterExtension
-    static final WireMockExtension SERVER = ModelServer.extension();
+    static final WireMockExtension SERVER = LoopbackWire.extension();
 
     private final ObjectNode dialogue = (ObjectNode) json("""
             {'instructions':'Be brief.','prompt':'Pay it','model':'model','maxTokens':300,'turns':[],

@@ -19,7 +19,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.io.IOException;
@@ -28,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import kontor.connectors.LoopbackWire;
 import kontor.connectors.fetch.FetchSettings.Credential;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
@@ -45,11 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("when-connectors-changes")
 class FetchConnectorTest {
     @RegisterExtension
-    static final WireMockExtension SERVER = WireMockExtension.newInstance()
-            .options(WireMockConfiguration.wireMockConfig()
-                    .bindAddress("127.0.0.1")
-                    .dynamicPort())
-            .build();
+    static final WireMockExtension SERVER = LoopbackWire.extension();
 
     private static final FetchSettings USUAL = FetchSettings.standard();
 

@@ -17,7 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.io.IOException;
@@ -27,6 +26,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
+import kontor.connectors.LoopbackWire;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.CallAttempt;
 import kontor.kernel.port.Doubt;
@@ -55,11 +55,7 @@ class ShippoConnectorTest {
     private static final String KEY = "shippo_test_not_to_be_seen";
 
     @RegisterExtension
-    static final WireMockExtension SHIPPO = WireMockExtension.newInstance()
-            .options(WireMockConfiguration.wireMockConfig()
-                    .bindAddress("127.0.0.1")
-                    .dynamicPort())
-            .build();
+    static final WireMockExtension SHIPPO = LoopbackWire.extension();
 
     private static final Address WAREHOUSE = new Address("Acme Shop", "Lager 1", "Hamburg", null, "20095", "DE");
     private static final Address ADA = new Address("Ada", "Hauptstr. 1", "Berlin", null, "10115", "DE");

@@ -64,7 +64,7 @@ record LinkTerms(
                         throw LinkState.invalid(id, "was paid and refunded; give a new order an id of its own");
                     }
                 });
-        return new LinkTerms(request, customer, request.currency(), wanted, "Order " + id);
+        return new LinkTerms(request, customer, request.currency(), wanted, Charging.orderDescription(id));
     }
 
     private static void requireOwn(Payment payment, String id, String verb) {
