@@ -72,6 +72,9 @@ final class NodeSerializer extends SerializerWithStringManifest {
     /** A message begins with the sender's deployment number, so that it can be deferred without being parsed. */
     private static final String DEPLOYMENT = "{\"deployment\":";
 
+    /** Takes the place of a message that is not to be delivered now. */
+    private static final Routed NOTHING = new Routed.Ping(0, null);
+
     private final JsonMapper mapper;
     private final ExtendedActorSystem system;
     private final LiveModel.Slot slot;
@@ -129,12 +132,17 @@ final class NodeSerializer extends SerializerWithStringManifest {
             var reached = models.reach(deploymentOf(bytes));
             if (Routed.class.isAssignableFrom(type)) {
                 var _ = reached.thenRun(() -> route(bytes, manifest));
-                return new Routed.Ping(0, null);
+                return NOTHING;
             }
         }
         try {
             return Objects.requireNonNull(mapper.readValue(bytes, type));
         } catch (IOException e) {
+            // Without a model there is no shard yet: this was sent to a process that had this port before, and its
+            // sender repeats it.
+            if (models == null && Routed.class.isAssignableFrom(type)) {
+                return NOTHING;
+            }
             throw new NotSerializableException(
                     "the '" + manifest + "' that another node sent cannot be read: " + e.getMessage());
         }

@@ -334,6 +334,22 @@ class NodeSerializerTest {
     }
 
     @Test
+    void aNodeThatHasNoModelYetDropsAStepForTheProcessThatHadItsPort() throws Exception {
+        var setup = ActorSystemSetup.create(BootstrapSetup.create(ConfigFactory.load("kontor-pekko")));
+        var starting = ActorSystem.create(Behaviors.empty(), "starting", setup);
+        try {
+            var step = values(Routed.Step.class, false).getFirst();
+
+            var read = new NodeSerializer((ExtendedActorSystem) starting.classicSystem())
+                    .fromBinary(serializer.toBinary(step), serializer.manifest(step));
+
+            assertThat(read).isEqualTo(new Routed.Ping(0, null));
+        } finally {
+            starting.terminate();
+        }
+    }
+
+    @Test
     void valuesBeyondTheLimitsForJsonFromOutsideTravel() throws Exception {
         var value = Json.parseOwn(
                 "[".repeat(127) + "{\"%s\":%s}".formatted("n".repeat(60_000), "9".repeat(3_000)) + "]".repeat(127));

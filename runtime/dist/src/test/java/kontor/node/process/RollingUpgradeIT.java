@@ -57,6 +57,7 @@ class RollingUpgradeIT {
             Stream.generate(FreePorts::one).limit(NODES).toList();
     private final Bookings bookings = new Bookings();
     private final Assignments tasks = new Assignments();
+    private final List<String> harmless = new ArrayList<>();
     private EarlierRelease earlier;
     private ClusterStore store;
     private CassandraServer cassandra;
@@ -215,12 +216,23 @@ class RollingUpgradeIT {
             configure(2);
             upgrade(0, "an old coordinator and a new node");
             upgrade(1, "an old coordinator and two new nodes");
-            nodes.get(1).kill();
-            nodes.get(1).restartAs(earlier.jar(), flags(earlier.jar()));
+            killAndGoBack(nodes.get(1));
             work("a killed new node is old again");
             upgrade(2, "a new coordinator and an old node");
             upgrade(1, "three new nodes");
         });
+    }
+
+    /** Until it has its model, a node of an earlier release warns of each step that was meant for the killed process. */
+    private void killAndGoBack(NodeProcess node) throws IOException {
+        node.kill();
+        int before = node.log().length();
+        node.restartAs(earlier.jar(), flags(earlier.jar()));
+        node.log()
+                .substring(before)
+                .lines()
+                .filter(line -> line.contains("no loaded vocabulary has the noun"))
+                .forEach(harmless::add);
     }
 
     private void underLoad(ClusterUnderLoad.Fault upgrade) throws IOException {
@@ -244,7 +256,8 @@ class RollingUpgradeIT {
                     .isEmpty();
         }
         for (var node : Stream.concat(retired.stream(), nodes.stream()).toList()) {
-            assertThat(node.log().lines()).noneMatch(line -> line.matches("(?i).*(failed to|not) (de)?serialize.*"));
+            assertThat(node.log().lines().filter(line -> !harmless.contains(line)))
+                    .noneMatch(line -> line.matches("(?i).*(failed to|not) (de)?serialize.*"));
         }
     }
 
