@@ -3,6 +3,7 @@ package kontor.testkit;
 import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.money;
+import static kontor.sdk.Do.now;
 import static kontor.sdk.Do.on;
 import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,6 +21,7 @@ import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Refund;
 import kontor.sdk.builtin.StripeCustomer;
+import kontor.sdk.builtin.Usage;
 import kontor.sdk.spi.Code;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Tally;
@@ -48,6 +50,8 @@ class ImportedBillingTest {
                 case "other amount" ->
                     db.atomically(tx -> tx.update($.Payment, "p-77", $.Payment.amount.to(money("1"))));
                 case "long intent" -> db.update($.Payment, "p-77", $.Payment.intent.to("p".repeat(2_001)));
+                case "other number" -> db.update($.Invoice, "old-7", $.Invoice.number.to(8L));
+                case "long account" -> db.create($.Usage, new Usage("u", "a".repeat(2_001), null, now(), 1));
                 default -> db.create($.StripeCustomer, new StripeCustomer("ada", "ada@example.com", null));
             }
         });
@@ -66,6 +70,10 @@ class ImportedBillingTest {
     }
 
     private static Invoice numbered(long number) {
+        return numbered(number, "RE-%05d".formatted(number));
+    }
+
+    private static Invoice numbered(long number, @Nullable String reference) {
         return new Invoice(
                 "old-" + number,
                 "bob",
@@ -81,7 +89,7 @@ class ImportedBillingTest {
                 null,
                 "RE",
                 number,
-                "RE-%05d".formatted(number));
+                reference);
     }
 
     @ParameterizedTest
@@ -105,6 +113,12 @@ class ImportedBillingTest {
         story.given($.Payment, payment(Payment.Status.DECLINED, "pi_old"))
                 .when($.Tally.hit, new Tally.Hit("long intent", "", 0))
                 .thenFails("KON-2422");
+    }
+
+    @Test
+    void aLongTextIsAcceptedInAFieldWhoseKeyIsAHash() {
+        story.when($.Tally.hit, new Tally.Hit("long account", "", 0))
+                .then(world -> assertThat(world.list($.Usage)).hasSize(1));
     }
 
     @Test
@@ -311,6 +325,20 @@ class ImportedBillingTest {
                 .then(world -> assertThat(world.list($.Invoice))
                         .map(Invoice::number)
                         .containsExactlyInAnyOrder(4710L, 4711L, 4712L, 4713L));
+    }
+
+    @Test
+    void anImportedInvoiceWithoutAReferenceKeepsItsNumber() {
+        story.given($.Invoice, numbered(7, null))
+                .when($.Tally.hit, new Tally.Hit("other number", "", 0))
+                .thenFails("KON-2415");
+    }
+
+    @Test
+    void aSeriesThatHasReachedTheHighestNumberRefusesAnotherInvoice() {
+        story.given($.Invoice, numbered(Long.MAX_VALUE))
+                .when($.Invoice.create, new Invoice.Create("ada", money("5"), null, null).inSeries("RE"))
+                .thenFails("KON-2500");
     }
 
     @Test

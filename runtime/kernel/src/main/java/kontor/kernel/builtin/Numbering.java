@@ -47,6 +47,9 @@ final class Numbering {
         long number = last(series) + 1;
         while (true) {
             number = BALANCES.applies() ? free(series, number) : number;
+            if (number == Long.MIN_VALUE) {
+                throw refuse("the series '" + series + "' has reached the highest possible number; use another series");
+            }
             var invoice = numbered(draft, series, number);
             if (db.tryCreate($.Invoice, invoice)) {
                 if (last(series) < number) {

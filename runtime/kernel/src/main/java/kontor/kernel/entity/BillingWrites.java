@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Refund;
@@ -33,7 +34,8 @@ final class BillingWrites {
                 || after.state() == null) {
             return decision;
         }
-        if (event.kind() != EntityEvent.Kind.DELETED && tooLong(noun, after.state()) instanceof String field) {
+        // Only the change is tested, so that a row of an earlier release can still be paid.
+        if (event.kind() != EntityEvent.Kind.DELETED && tooLong(noun, event.change()) instanceof String field) {
             var objection = "has more than " + MAX_INDEXED + " characters in " + field + "; expected an id or a name";
             return unless(objection, Code.VALUE_MISFIT, noun.name(), id, decision);
         }
@@ -54,10 +56,12 @@ final class BillingWrites {
                 : decision;
     }
 
-    private static @Nullable String tooLong(NounModel noun, JsonNode row) {
+    private static @Nullable String tooLong(NounModel noun, JsonNode change) {
         return noun.indexedBy().stream()
                 .flatMap(List::stream)
-                .filter(field -> row.path(field).asText().length() > MAX_INDEXED)
+                .filter(field -> change.path(field).asText().length() > MAX_INDEXED)
+                // An @Indexed field has a key of its own, which is a hash if the text is long.
+                .filter(field -> noun.field(field) instanceof FieldShape shape && !shape.indexed())
                 .findFirst()
                 .orElse(null);
     }

@@ -66,6 +66,11 @@ final class IssuedInvoices {
         if (old.hasNonNull("reference") || isCorrection(old) || isCorrection(invoice)) {
             return "has been issued, so only its status can change, and not " + String.join(", ", fields) + remedy(old);
         }
+        if (old.hasNonNull("series")
+                && old.hasNonNull("number")
+                && (fields.contains("series") || fields.contains("number"))) {
+            return "has been numbered, so its series and number cannot change" + remedy(old);
+        }
         if (!old.path("status").asText().equals("open") && fields.stream().anyMatch(MONEY::contains)) {
             return "is " + old.path("status").asText() + ", so its amounts cannot change" + remedy(old);
         }

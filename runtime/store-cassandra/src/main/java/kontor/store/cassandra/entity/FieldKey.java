@@ -85,6 +85,11 @@ public enum FieldKey {
         return key != null && key.usesFieldColumn() ? key : null;
     }
 
+    // An index leaves out the longer texts that an earlier version has stored, so a query for one has to scan.
+    private static boolean isTerm(String text) {
+        return !text.isEmpty() && text.getBytes(StandardCharsets.UTF_8).length <= 8_000;
+    }
+
     private static @Nullable FieldKey of(Class<?> time) {
         if (time == Duration.class) {
             return REAL;
@@ -111,7 +116,7 @@ public enum FieldKey {
             case WHOLE -> value.isIntegralNumber() && value.canConvertToLong() ? (Object) value.longValue() : null;
             case FLAG -> value.isBoolean() ? (Object) value.booleanValue() : null;
             case WORD -> value.isTextual() ? word(value.textValue()) : null;
-            case TEXT -> value.isTextual() && !value.textValue().isEmpty() ? value.textValue() : null;
+            case TEXT -> value.isTextual() && isTerm(value.textValue()) ? value.textValue() : null;
             case NUMBER -> time(shape, value) instanceof Long number ? number : null;
             case REAL ->
                 value.isNumber()
