@@ -123,6 +123,7 @@ public final class BusinessCode {
         if (waits.sites().stream().anyMatch(site -> site.filter() != WaitScan.Filter.SAFE)) {
             facts.addMistakes(new DroppedEvents(index, own, wires)::in);
         }
+        var calls = new PossibleCalls(own, built.rules(), facts);
         this.analysis = new Analysis(
                 indexes,
                 businesses,
@@ -132,8 +133,11 @@ public final class BusinessCode {
                 needs,
                 waits.verbs(),
                 awaited,
-                new RuleWaits(own, awaited, wires).of(built.rules(), facts),
-                facts.undos().rulesWithoutUndo(own),
+                new RuleWaits(awaited, wires).of(built.rules(), facts, calls),
+                UndoScan.rulesWithoutUndo(
+                        built.rules(),
+                        facts.seemingWithoutUndo(),
+                        calls.find((_, called) -> UndoScan.undosAmong(called))),
                 built.policies().isEmpty() ? List.of() : PolicyClocks.warnings(own));
         this.model = analysis.addTo(built);
         this.policies = new Policies(model);

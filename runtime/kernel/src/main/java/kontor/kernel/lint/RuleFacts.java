@@ -4,6 +4,7 @@ import java.lang.classfile.instruction.FieldInstruction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,7 +32,7 @@ final class RuleFacts {
     private final Map<String, List<String>> mistakes = new HashMap<>();
     private final Map<Body, String> fingerprints = new HashMap<>();
     private final Map<String, List<MethodKey>> bodies = new HashMap<>();
-    private final UndoScan undos = new UndoScan();
+    private final Set<String> seemingWithoutUndo = new HashSet<>();
 
     /** The code of a rule. All lambdas of one class have the same instructions. */
     record Body(String rule, Class<?> lambda) {}
@@ -45,7 +46,7 @@ final class RuleFacts {
             Facts facts,
             List<DeterminismLint.Finding> findings,
             CheckThenAct.@Nullable Finding race,
-            UndoScan.Calls undos) {}
+            boolean seemsWithoutUndo) {}
 
     RuleFacts(ClassFiles files, Wires wires) {
         // A caller that withholds their class files or their vocabulary gets other results, which nobody else may see.
@@ -68,7 +69,9 @@ final class RuleFacts {
         findings.addAll(analysis.findings());
         byFingerprint.put(fingerprint, analysis.facts());
         races.computeIfAbsent(fingerprint, _ -> analysis.race());
-        undos.add(fingerprint, analysis.undos());
+        if (analysis.seemsWithoutUndo()) {
+            seemingWithoutUndo.add(fingerprint);
+        }
         return fingerprint;
     }
 
@@ -105,7 +108,8 @@ final class RuleFacts {
                     }));
         }
         var facts = new Facts(List.copyOf(rule.does(wires)), Collections.unmodifiableSet(words), waits);
-        return new Analysis(rule.fingerprint(), facts, rule.findings(), race, UndoScan.Calls.in(rule.methods()));
+        return new Analysis(
+                rule.fingerprint(), facts, rule.findings(), race, UndoScan.seemsWithoutUndo(rule.methods()));
     }
 
     /** Adds the warnings of a scan that gets the name and the method of each rule. */
@@ -128,8 +132,9 @@ final class RuleFacts {
         return fingerprints;
     }
 
-    UndoScan undos() {
-        return undos;
+    /** The fingerprints of the rules that call no {@code undo} directly. */
+    Set<String> seemingWithoutUndo() {
+        return seemingWithoutUndo;
     }
 
     private @Nullable String word(FieldInstruction load) {

@@ -1,0 +1,75 @@
+package kontor.testkit;
+
+import static kontor.sdk.Do.days;
+import static kontor.sdk.Do.on;
+import static kontor.sdk.Do.sleep;
+import static kontor.sdk.Do.undo;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunRelease;
+import kontor.sdk.Business;
+import kontor.sdk.Rule;
+import kontor.testkit.words.$;
+import org.junit.jupiter.api.Test;
+
+/** A cancelled run finishes its step only if its rule may reach an {@code undo}, so the search must miss none. */
+class UndoScanTest {
+    interface Carrier {
+        void book();
+    }
+
+    static final class Courier implements Carrier {
+        @Override
+        public void book() {
+            undo(() -> sleep(days(1)));
+        }
+    }
+
+    static final class Shipping implements Business {
+        final Rule direct = on($.Tally.hit, _ -> new Courier().book());
+        final Rule throughAnInterface = on($.Tally.claimed, _ -> cheapest().book());
+        final Rule without = on($.Tally.dozed, _ -> sleep(days(1)));
+
+        private static Carrier cheapest() {
+            return new Courier();
+        }
+    }
+
+    static final class Prepared implements Business {
+        private static final List<Runnable> STEPS = List.of(() -> reserve());
+
+        final Rule direct = on($.Tally.hit, _ -> reserve());
+        final Rule throughAList = on($.Tally.claimed, _ -> STEPS.forEach(Runnable::run));
+
+        private static void reserve() {
+            undo(() -> sleep(days(1)));
+        }
+    }
+
+    private static List<String> rulesThatMayUndo(Class<? extends Business> business) {
+        var model = RehearsalModel.model(List.of(business));
+        var message = Message.of("m", Message.EVENTS, "Tally.hit", "s", Rehearsal.START, Json.object(), "");
+        return model.rulesOf(business.getSimpleName()).values().stream()
+                .filter(rule -> model.mayUndo(RunRecord.accepted(
+                        "r", 0, rule.name(), message, null, rule.fingerprint(), Rehearsal.START, RunRelease.UNKNOWN)))
+                .map(RuleModel::name)
+                .toList();
+    }
+
+    @Test
+    void anUndoBehindAnInterfaceCountsAlthoughAnotherRuleCallsItDirectly() {
+        assertThat(rulesThatMayUndo(Shipping.class))
+                .containsExactlyInAnyOrder("Shipping.direct", "Shipping.throughAnInterface");
+    }
+
+    @Test
+    void anUndoBehindALambdaInAFieldCountsAlthoughAnotherRuleCallsItDirectly() {
+        assertThat(rulesThatMayUndo(Prepared.class))
+                .containsExactlyInAnyOrder("Prepared.direct", "Prepared.throughAList");
+    }
+}
