@@ -44,6 +44,9 @@ public final class Limits {
     /** The number of items of one {@code all} or {@code first}: as many as a list of entities has. */
     public static final int BRANCHES = 10_000;
 
+    /** The pages of one {@code each} whose rows have not all ended. Their numbers are one row, and their cancellation is one write. */
+    public static final int OPEN_PAGES = 10_000;
+
     /** The number of entities of one transaction. */
     public static final int TRANSACTION = 500;
 

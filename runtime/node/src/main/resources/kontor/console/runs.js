@@ -155,6 +155,8 @@ export function RunPage({ id }) {
     ["Branches", run.branches ? h(Branches, run.branches) : null],
     ["Started", h(Time, { at: run.startedAt })],
     ["Ended", run.endedAt ? [h(Time, { at: run.endedAt }), ` after ${span(new Date(run.endedAt) - new Date(run.startedAt))}`] : null],
+    ["Queued because", run.hold ? run.hold.description : null],
+    ["Behind", run.hold?.behind ? h("a", { href: link.run(run.hold.behind) }, h("code", null, run.hold.behind)) : null],
     ["Queued at", run.queuedAt ? queuedAt(run.queuedAt) : null],
     ["Batch", inItsPlace(run, "batchedInto")],
     ["Superseded by", inItsPlace(run, "supersededBy")],

@@ -5,6 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import kontor.kernel.flow.FlowFigures;
+import kontor.kernel.flow.GateId;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the shards which runs flow control holds back. A shard that does not answer fails no request. */
 final class FlowQueries {
@@ -32,11 +34,18 @@ final class FlowQueries {
                 .exceptionally(_ -> FlowFigures.UNKNOWN);
     }
 
+    /** Only the shard that owns a gate knows who has its permits. */
     CompletionStage<FlowFigures.Place> placeOf(int shard, String run) {
-        return isInUse()
-                ? client.<FlowFigures.Place>ask(replyTo -> new Routed.PlaceOf(shard, run, replyTo), TIMEOUT)
-                        .exceptionally(_ -> NOWHERE)
-                : CompletableFuture.completedStage(NOWHERE);
+        return ask(shard, run, null)
+                .thenCompose(place -> place.gate() instanceof GateId gate
+                        ? ask(gate.shard(node.settings().shards()), run, gate)
+                                .thenApply(atGate -> atGate.hold() == null ? place : atGate)
+                        : CompletableFuture.completedStage(place));
+    }
+
+    private CompletionStage<FlowFigures.Place> ask(int shard, String run, @Nullable GateId gate) {
+        return client.<FlowFigures.Place>ask(replyTo -> new Routed.PlaceOf(shard, run, gate, replyTo), TIMEOUT)
+                .exceptionally(_ -> NOWHERE);
     }
 
     // A queue can outlive the rule options that created it.

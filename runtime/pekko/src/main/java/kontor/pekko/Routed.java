@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import kontor.kernel.entity.EntityInput;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.UniqueValues;
+import kontor.kernel.flow.GateId;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Gateway.Operation;
@@ -100,8 +101,8 @@ public sealed interface Routed {
     @ApiStatus.Internal
     record Room(int shard, List<Message> messages, ActorRef<Object> replyTo) implements ForFront {}
 
-    /** Asks at which gate a run waits. */
-    record PlaceOf(int shard, String run, ActorRef<Object> replyTo) implements ForFront {}
+    /** Asks where a run waits. With a gate, it asks the owner of that gate which run has its permit. */
+    record PlaceOf(int shard, String run, @Nullable GateId gate, ActorRef<Object> replyTo) implements ForFront {}
 
     /** A step on an entity. */
     record Step(EntityRequest request, ActorRef<EntityAnswer> replyTo) implements ForEntity {

@@ -186,7 +186,12 @@ final class ShardActor {
                         operate.run(), operate.operation(), operate.by(), operate.replyTo()));
             case Routed.Take take -> take.replyTo().tell(buckets.take(take.key(), take.rate(), System.nanoTime()));
             case Routed.Queues queues -> queues.replyTo().tell(driver.machine().flowFigures());
-            case Routed.PlaceOf place -> place.replyTo().tell(driver.machine().placeOf(place.run()));
+            case Routed.PlaceOf place ->
+                place.replyTo()
+                        .tell(
+                                place.gate() == null
+                                        ? driver.machine().placeOf(place.run())
+                                        : driver.machine().placeAt(place.gate()));
             case Routed.Room room ->
                 room.replyTo()
                         .tell(new Effect.Submitted(

@@ -14,6 +14,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Write;
+import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
@@ -175,6 +176,10 @@ public final class Transcript implements Witness {
     }
 
     private void moved(RunRecord run, Instant at) {
+        if (run.phase() == RunPhase.QUEUED && run.error() == null) {
+            // Its start follows.
+            return;
+        }
         var more = switch (run.state()) {
             case SLEEPING, RETRYING, WAITING -> run.wakeAt() == null ? "" : " until " + run.wakeAt();
             case RUNNING, BLOCKED, COMPLETED, FAILED, REFUSED, CANCELLED -> "";

@@ -44,6 +44,7 @@ import kontor.kernel.purge.RetentionPeriods;
 import kontor.kernel.purge.RowPurge;
 import kontor.kernel.purge.UnfinishedRuns;
 import kontor.kernel.run.Retention;
+import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.PausedRules;
@@ -332,7 +333,7 @@ class IncidentSimulationTest {
             life.node.advance(days(1));
             stoppedAfter.add(life.writes.size());
             assertThat(stoppedAfter.last()).isLessThanOrEqualTo(2);
-            assertThat(life.store.everyRun()).allMatch(run -> run.state().ended() || run.awaitsResumption());
+            assertThat(life.store.everyRun()).allMatch(run -> run.state().ended() || run.phase() == RunPhase.QUEUED);
 
             life.node.setPausesStale(false);
             life.node.awaitIdle();

@@ -3,6 +3,7 @@ package kontor.node.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.client.RunFollower;
@@ -95,6 +96,9 @@ final class RunsCommand extends ListingCommand {
         if (run.path("error").isObject()) {
             return error(run.get("error"));
         }
+        if (Set.of("queued", "gated").contains(run.path("phase").asText())) {
+            return "queued";
+        }
         return run.path("wakeAt").isTextual() ? "wakes " + TimeFormat.relative(run.get("wakeAt"), now) : Text.NOTHING;
     }
 
@@ -120,6 +124,15 @@ final class RunsCommand extends ListingCommand {
                 .row("wakes", TimeFormat.both(run.get("wakeAt"), now))
                 .row("attempts", Text.of(run, "attempts"))
                 .row("result", Text.of(run, "result"));
+        if (run.path("hold").isObject()) {
+            about.row("queued", Text.of(run.path("hold"), "description"));
+        }
+        if (run.at("/hold/behind").isTextual()) {
+            about.row("behind", Text.of(run.path("hold"), "behind"));
+        }
+        if (run.at("/hold/job").isTextual()) {
+            about.row("job", Text.of(run.path("hold"), "job"));
+        }
         if (run.path("branches").isObject()) {
             about.row("so far", RunFollower.branches(run.path("branches")));
         }

@@ -48,6 +48,9 @@ class RollingUpgradeIT {
     private static final Path TRIPS =
             NodeProcess.ROOT.resolve("runtime/dist/src/test/resources/upgrade/trips/Trips.java");
 
+    private static final Path TILLS =
+            NodeProcess.ROOT.resolve("runtime/dist/src/test/resources/upgrade/tills/Tills.java");
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
@@ -78,11 +81,18 @@ class RollingUpgradeIT {
 
     private void replaceOneNode(String release) throws Exception {
         prepare(EarlierRelease.stored(release, folder), postgres());
-        businesses = Stream.concat(businesses.stream(), Stream.of(Bank.SOURCES.jar(folder)))
+        businesses = Stream.concat(
+                        businesses.stream(),
+                        Stream.of(Bank.SOURCES.jar(folder), earlier.business(folder, "tills.Tills", TILLS)))
                 .toList();
         var old = launch(earlier.jar());
         old.awaitReady();
         bookAndAssign();
+        var backlogs = new Backlogs(folder);
+        if (release.equals(LAST_RELEASE)) {
+            backlogs.pause(callers().getFirst());
+        }
+        backlogs.grow(callers().getFirst());
         upgradeTheSchema();
         if (release.equals(BEFORE_MIGRATIONS)) {
             refuseAMigration();
@@ -95,12 +105,15 @@ class RollingUpgradeIT {
                 workOnBoth("an old coordinator and a new node");
                 bank.awaitTransfers(20);
                 assertThat(old.stop()).isIn(0, 143);
+                backlogs.grow(callers().getLast());
                 old.restart();
                 workOnBoth("a new coordinator and an old node");
+                backlogs.serveSome(callers().getLast());
                 bank.awaitTransfers(20);
                 assertThat(old.stop()).isIn(0, 143);
                 retired.add(nodes.removeFirst());
                 work("the new node alone");
+                backlogs.finish(callers().getFirst());
                 bank.stopAndCheck();
             }
         });

@@ -29,8 +29,18 @@ public record FlowFigures(List<Queue> queues, List<RuleCount> rules, boolean com
     /** The number of runs that wait at the gate of one key. */
     public record KeyCount(String key, long queued) {}
 
-    /** The gate at which one run waits; null if it waits at none. */
-    public record Place(@Nullable GateId gate) {}
+    /**
+     * Where one run waits.
+     *
+     * @param gate null if it waits at none
+     * @param hold null if nothing holds it, or its node does not say. Internal to the runtime
+     */
+    public record Place(@Nullable GateId gate, @Nullable Hold hold) {
+        /** Creates a place without its hold. */
+        public Place(@Nullable GateId gate) {
+            this(gate, null);
+        }
+    }
 
     /** The gates of one limit or turn, over all its keys; {@code longest} names the keys with the most runs. */
     public record Queue(String scope, String name, long queued, long permitsInUse, List<KeyCount> longest) {

@@ -5,9 +5,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -38,7 +40,7 @@ final class Gate {
     private final FairQueue waiting = new FairQueue();
     private final TreeSet<GateEntry> cooling =
             new TreeSet<>(Comparator.comparing(GateEntry::at).thenComparingLong(GateEntry::number));
-    private int holding;
+    private final SequencedSet<String> holding = LinkedHashSet.newLinkedHashSet(1);
     private long collectedBytes;
 
     /** The shard, as a gate sees it. */
@@ -63,7 +65,7 @@ final class Gate {
                 collectedBytes += item(entry).bytes();
             }
             case WAITING -> waiting.add(entry);
-            case HOLDING -> holding++;
+            case HOLDING -> holding.add(entry.run());
             case COOLING -> cooling.add(entry);
         }
         if (entry.state() != State.COOLING) {
@@ -78,7 +80,7 @@ final class Gate {
                 collectedBytes -= item(entry).bytes();
             }
             case WAITING -> waiting.remove(entry);
-            case HOLDING -> holding--;
+            case HOLDING -> holding.remove(entry.run());
             case COOLING -> cooling.remove(entry);
         }
         if (entry.state() != State.COOLING) {
@@ -225,7 +227,7 @@ final class Gate {
     // --- the rule's options
 
     private boolean hasRoom(GateRequest request, Model model) {
-        return holding + cooling.size() < stage(request, model).permits();
+        return holding.size() + cooling.size() < stage(request, model).permits();
     }
 
     private Stage stage(GateRequest request, Model model) {
@@ -300,7 +302,13 @@ final class Gate {
         return waiting.size() + collecting.size();
     }
 
+    /** Returns the run that has had its permit longest; null if none has one. */
+    @Nullable
+    String oldestHolder() {
+        return holding.isEmpty() ? null : holding.getFirst();
+    }
+
     int permitsInUse() {
-        return holding + cooling.size();
+        return holding.size() + cooling.size();
     }
 }

@@ -83,8 +83,22 @@ public sealed interface GateSignal {
     /** To a run: the first run of its batch was cancelled, so it queues again. */
     record Requeue(String run) implements GateSignal {}
 
-    /** To a run: the command of this step, or one that it has led to, waits for a permit. */
-    record Yield(String run, int step) implements GateSignal {}
+    /**
+     * To a run: the command of this step, or one that it has led to, waits for a permit.
+     *
+     * @param page if it is given, the rows that remain of this page of its {@code each} wait instead. An earlier version ignores that
+     */
+    record Yield(
+            String run,
+            int step,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Integer page) implements GateSignal {
+        /** Creates a signal about a permit. */
+        public Yield(String run, int step) {
+            this(run, step, null);
+        }
+    }
 
     /** A signal between the runs of a batch, or between parent and child. It waits as a {@link Notice} until its run has been read. */
     sealed interface InBatch extends GateSignal {

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.TreeSet;
 import kontor.kernel.model.Model;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,6 +124,12 @@ public final class Gates {
 
     public boolean has(GateId id) {
         return gates.containsKey(id);
+    }
+
+    /** Returns what holds the runs that wait at a gate. */
+    @ApiStatus.Internal
+    public Hold holdAt(GateId id) {
+        return new Hold(Hold.Reason.GATE, gates.get(id) instanceof Gate gate ? gate.oldestHolder() : null, null);
     }
 
     /** The queues of all gates, added up over their keys. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunSelection;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 

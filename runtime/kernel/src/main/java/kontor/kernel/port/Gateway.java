@@ -115,7 +115,7 @@ public interface Gateway {
         return CompletableFuture.completedStage(FlowFigures.NONE);
     }
 
-    /** The gate at which a run of a shard waits. */
+    /** Where a run of a shard waits, and why. */
     default CompletionStage<FlowFigures.Place> placeOf(int shard, String run) {
         return CompletableFuture.completedStage(new FlowFigures.Place(null));
     }

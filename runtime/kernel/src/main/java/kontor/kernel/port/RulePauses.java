@@ -1,5 +1,7 @@
 package kontor.kernel.port;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -10,10 +12,21 @@ import kontor.kernel.schedule.ScheduleChange;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
-/** The rules that are or have been paused, by their first names. */
+/**
+ * The runs that operators hold back.
+ *
+ * @param byRule the rules that are or have been paused, by their first names
+ * @param cancellations the selections of the jobs that are cancelling runs, by the ids of those jobs
+ */
 @ApiStatus.Internal
-public record RulePauses(Map<String, Pause> byRule) {
-    public static final RulePauses NONE = new RulePauses(Map.of());
+public record RulePauses(
+        Map<String, Pause> byRule,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, JsonNode> cancellations) {
+    public static final RulePauses NONE = new RulePauses(Map.of(), Map.of());
+
+    public RulePauses {
+        cancellations = cancellations == null ? Map.of() : cancellations;
+    }
 
     /**
      * The last pauses and resumptions of a rule, newest first.
@@ -66,6 +79,18 @@ public record RulePauses(Map<String, Pause> byRule) {
         boolean isRepeated = !earlier.isEmpty() && earlier.getFirst().paused() == change.paused();
         var next = new TreeMap<>(byRule);
         next.put(firstName, new Pause(isRepeated ? earlier : ScheduleChange.before(change, earlier), rate));
-        return new RulePauses(next);
+        return new RulePauses(next, cancellations);
+    }
+
+    /** Returns a copy that holds the runs of a job's selection; with null, one that no longer does. */
+    public RulePauses cancelling(String job, @Nullable JsonNode selection) {
+        var next = new TreeMap<>(cancellations);
+        next.compute(job, (_, _) -> selection);
+        return new RulePauses(byRule, next);
+    }
+
+    /** Whether it holds any run back. */
+    public boolean holdsAny() {
+        return !paused().isEmpty() || !cancellations.isEmpty();
     }
 }

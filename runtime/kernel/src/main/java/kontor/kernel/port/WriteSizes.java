@@ -60,7 +60,11 @@ public final class WriteSizes {
                     case ShardEvent.Answered(var _, int _, var outcome, var _) -> outcome(outcome);
                     case ShardEvent.Moved(var run) -> run(run);
                     case ShardEvent.FlowMoved(var _, var row) -> flowRow(row);
-                    case ShardEvent.EachMoved(var _, int _, var state) -> state == null ? 0 : Sizes.of(state.where());
+                    case ShardEvent.EachMoved(var _, int _, var state) ->
+                        state == null
+                                ? 0
+                                : Sizes.of(state.where())
+                                        + 6L * state.inFlight().size();
                     case ShardEvent.Awaiting wait -> waitFor(wait.equals());
                     case ShardEvent.WaitFiled filed -> filed.bytes();
                     case ShardEvent.Taken _,

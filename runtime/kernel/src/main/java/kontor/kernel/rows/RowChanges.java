@@ -1,5 +1,6 @@
 package kontor.kernel.rows;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -14,12 +15,13 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Write;
+import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
-import kontor.kernel.shard.RunLifecycle;
-import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.shard.Transition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,7 +103,7 @@ public final class RowChanges<X extends Exception> {
             case ShardEvent.Answered answered -> answer(answered);
             case ShardEvent.Cancelling(var run, var operation) -> {
                 if (hasRun(run) && !run(run).state().ended()) {
-                    move(run(run).operated(operation));
+                    move(dueAt(operation.at(), run(run).operated(operation)));
                 }
             }
             case ShardEvent.Awaiting wait -> {
@@ -241,6 +243,14 @@ public final class RowChanges<X extends Exception> {
         (newRuns.containsKey(run.id()) ? newRuns : movedRuns).put(run.id(), run);
     }
 
+    /** Gives a suspended run a timer, without which a recovery would not find it. */
+    private static RunRecord dueAt(Instant at, RunRecord run) {
+        boolean isFound = run.state() == RunState.RUNNING
+                || run.state() == RunState.BLOCKED
+                || (run.wakeAt() != null && run.wakeAt().isBefore(at));
+        return isFound ? run : run.until(run.state(), at);
+    }
+
     private Map<Integer, StepRecord> stepsOf(String run) throws X {
         requireRun(run);
         return steps.computeIfAbsent(run, _ -> new TreeMap<>());
@@ -256,8 +266,8 @@ public final class RowChanges<X extends Exception> {
         if (step != null && step.outcome() == null) {
             changed.put(step.index(), step.ended(answered.outcome(), answered.at()));
             var run = run(answered.run());
-            if (RunLifecycle.allows(run.state(), Input.ANSWER)) {
-                move(run.until(RunLifecycle.next(run.state(), Input.ANSWER), answered.at()));
+            if (Transition.ANSWER.appliesTo(run.phase())) {
+                move(Transition.ANSWER.apply(run, PreviousAttempt.SUSPENDED).until(RunState.RUNNING, answered.at()));
             }
         }
     }

@@ -30,9 +30,9 @@ public record OpenRun(RunRecord run, Message message, List<StepRecord> steps) {
     public static final List<RunState> STATES =
             Arrays.stream(RunState.values()).filter(state -> !state.ended()).toList();
 
-    /** Returns the run as it will be once its attempt has ended cleanly. */
+    /** Returns the run as it will be once an attempt that is executing has ended cleanly. */
     public OpenRun atRest() {
-        return run.state() == RunState.RUNNING
+        return run.phase() == RunPhase.EXECUTING
                 ? new OpenRun(run.in(RunState.WAITING).withError(null), message, steps)
                 : this;
     }

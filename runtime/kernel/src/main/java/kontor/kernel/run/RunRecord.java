@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param result the body's return value
  * @param operations the manual operations on it, oldest first
  * @param release the release whose code it follows
+ * @param queued how its previous attempt ended, while it is queued or waits at a gate; otherwise null. Internal to the runtime
  */
 public record RunRecord(
         String id,
@@ -54,11 +55,54 @@ public record RunRecord(
         @Nullable Refused error,
         @Nullable JsonNode result,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OperationRecord> operations,
-        RunRelease release) {
+        RunRelease release,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PreviousAttempt queued) {
     public RunRecord {
         // Runs that earlier releases stored may have no operations or release.
         operations = operations == null ? List.of() : List.copyOf(operations);
         release = release == null ? RunRelease.UNKNOWN : release;
+    }
+
+    /** Creates a run that is not queued. */
+    public RunRecord(
+            String id,
+            int shard,
+            String rule,
+            String source,
+            String message,
+            String type,
+            String subject,
+            @Nullable String row,
+            RunState state,
+            int attempts,
+            String fingerprint,
+            Instant startedAt,
+            @Nullable Instant endedAt,
+            @Nullable Instant wakeAt,
+            @Nullable Refused error,
+            @Nullable JsonNode result,
+            List<OperationRecord> operations,
+            RunRelease release) {
+        this(
+                id,
+                shard,
+                rule,
+                source,
+                message,
+                type,
+                subject,
+                row,
+                state,
+                attempts,
+                fingerprint,
+                startedAt,
+                endedAt,
+                wakeAt,
+                error,
+                result,
+                operations,
+                release,
+                null);
     }
 
     /** Creates a run whose release is not known. */
@@ -177,7 +221,17 @@ public record RunRecord(
             @Nullable Instant wakeAt,
             @Nullable Refused error,
             @Nullable JsonNode result) {
-        return copy(next, attempts, fingerprint, endedAt, wakeAt, error, result, operations, release);
+        return copy(
+                next,
+                attempts,
+                fingerprint,
+                endedAt,
+                wakeAt,
+                error,
+                result,
+                operations,
+                release,
+                next == state ? queued : null);
     }
 
     /** Returns a copy in a state that has no end time and no timer. */
@@ -202,14 +256,14 @@ public record RunRecord(
 
     /** Returns a copy at the start of an attempt. */
     public RunRecord starting(int attempts, String fingerprint) {
-        return copy(RunState.RUNNING, attempts, fingerprint, null, null, error, null, operations, release);
+        return copy(RunState.RUNNING, attempts, fingerprint, null, null, error, null, operations, release, null);
     }
 
     /** Returns a copy with one more manual operation. */
     public RunRecord operated(OperationRecord operation) {
         var more = new ArrayList<>(operations);
         more.add(operation);
-        return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, more, release);
+        return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, more, release, queued);
     }
 
     /** Returns a copy without its cancellations. */
@@ -221,12 +275,45 @@ public record RunRecord(
 
     /** Returns a copy with other operations. */
     RunRecord withOperations(List<OperationRecord> others) {
-        return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, others, release);
+        return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, others, release, queued);
     }
 
     /** Returns a copy that follows other code. */
     public RunRecord following(RunRelease release, String fingerprint) {
-        return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, operations, release);
+        return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, operations, release, queued);
+    }
+
+    /** Returns a copy that is queued after an attempt that ended in this way; null for one that is not queued. */
+    @ApiStatus.Internal
+    public RunRecord queuedAfter(@Nullable PreviousAttempt previous) {
+        return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, operations, release, previous);
+    }
+
+    /** Returns a copy of a running run for an attempt, with the time since which it has lacked a turn that it had given up. */
+    @ApiStatus.Internal
+    public RunRecord atAttempt(int attempt, @Nullable Instant lacksTurnSince) {
+        return copy(state, attempt, fingerprint, null, lacksTurnSince, error, null, operations, release, queued);
+    }
+
+    /** Returns what it is doing. Earlier versions stored no phase: their running runs count as executing, unless a pause or a turn held them. */
+    @ApiStatus.Internal
+    public RunPhase phase() {
+        if (state == RunState.RUNNING && (queued != null || wakeAt != null || awaitsResumption())) {
+            return RunPhase.QUEUED;
+        }
+        if (state == RunState.WAITING && queued != null) {
+            return RunPhase.GATED;
+        }
+        return awaitsParent() ? RunPhase.AWAITING_PARENT : RunPhase.of(state);
+    }
+
+    /** Returns how the last attempt of a run that is not in memory has ended. */
+    @ApiStatus.Internal
+    public PreviousAttempt previousAttempt() {
+        if (queued != null) {
+            return queued;
+        }
+        return wasInterrupted() ? PreviousAttempt.INTERRUPTED : PreviousAttempt.FAILED;
     }
 
     /** Whether the run has given up its turn, and has not got it back, although it is awake. */
@@ -257,7 +344,8 @@ public record RunRecord(
             @Nullable Refused error,
             @Nullable JsonNode result,
             List<OperationRecord> operations,
-            RunRelease release) {
+            RunRelease release,
+            @Nullable PreviousAttempt queued) {
         return new RunRecord(
                 id,
                 shard,
@@ -276,11 +364,15 @@ public record RunRecord(
                 error,
                 result,
                 operations,
-                release);
+                release,
+                queued);
     }
 
     /** Whether its last attempt was interrupted, so that a step may have taken effect without being recorded. */
     public boolean wasInterrupted() {
+        if (queued != null) {
+            return queued == PreviousAttempt.INTERRUPTED;
+        }
         if (error == null || state == RunState.RUNNING) {
             return state == RunState.RUNNING && !awaitsResumption();
         }

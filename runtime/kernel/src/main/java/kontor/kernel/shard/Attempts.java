@@ -6,6 +6,7 @@ import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
+import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
@@ -13,7 +14,6 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.WaitKey;
-import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.where.WaitAddress;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -146,28 +146,30 @@ final class Attempts {
                 runs.paused(loaded, now, out);
                 return;
             }
-            case Suspension.Sleep(var until) -> runs.suspendAs(loaded, Input.SLEEP, until, out);
+            case Suspension.Sleep(var until) -> runs.suspendAs(loaded, Transition.SLEEP, until, out);
             case Suspension.Next next -> await(loaded, List.of(next), out);
             case Suspension.AnyOf(var waits) -> await(loaded, waits, out);
             case Suspension.Reply(var step) -> {
                 if (loaded.isOpen(step)) {
-                    runs.suspendAs(loaded, Input.WAIT, null, out);
+                    runs.suspendAs(loaded, Transition.WAIT, null, out);
                 } else {
                     // The answer has overtaken the suspension.
-                    runs.moved(loaded, loaded.run.until(RunState.RUNNING, now), null, out);
+                    var answered = context.after(
+                            Transition.ANSWER, context.after(Transition.WAIT, loaded.run), PreviousAttempt.SUSPENDED);
+                    runs.moved(loaded, answered.until(RunState.RUNNING, now), null, out);
                     reads.answered(run);
                 }
             }
             case Suspension.Each(var step, var noun, var where) -> {
-                runs.suspendAs(loaded, Input.WAIT, null, out);
+                runs.suspendAs(loaded, Transition.WAIT, null, out);
                 each.open(run, step, EachState.initial(noun, where), Moment.of(now), out);
             }
             case Suspension.UndoBranches(var step, var branches) -> {
-                runs.suspendAs(loaded, Input.WAIT, null, out);
+                runs.suspendAs(loaded, Transition.WAIT, null, out);
                 visits.undo(loaded.run, step, branches, Moment.of(now), out);
             }
             case Suspension.Branch(var step, var plan, var until) -> {
-                runs.suspendAs(loaded, Input.WAIT, until, out);
+                runs.suspendAs(loaded, Transition.WAIT, until, out);
                 each.open(run, step, EachState.of(plan, 0, List.of(), 0, 0), Moment.of(now), out);
             }
         }
@@ -184,7 +186,7 @@ final class Attempts {
     }
 
     private void await(LoadedRun loaded, List<Suspension.Next> waits, Out out) {
-        runs.suspendAs(loaded, Input.WAIT, waits.getFirst().until(), out);
+        runs.suspendAs(loaded, Transition.WAIT, waits.getFirst().until(), out);
         for (int i = 0; i < waits.size(); i++) {
             var next = waits.get(i);
             int key = new WaitKey(next.step(), i, waits.size()).number();

@@ -122,7 +122,7 @@ final class BatchMembers {
 
     private void show(ActiveRun active, RunRecord run, Instant now, Out out) {
         passes.discard(run.id(), now, out);
-        batches.show(run, active.message(), out);
+        batches.show(run.queuedAfter(null), active.message(), out);
     }
 
     private boolean inherit(@Nullable ActiveRun active, Inherit inherit, Instant now, Out out) {
@@ -152,11 +152,11 @@ final class BatchMembers {
         var state = inherit.state();
         var run = state.ended()
                 ? active.run().ended(state, now, error(inherit.code(), "its batch", state), null)
-                : active.run().with(RunState.WAITING, null, null, null, null);
+                : active.run().with(RunState.WAITING, null, null, null, null).queuedAfter(null);
         show(active, run, now, out);
         batches.tell(run, steps, now, out);
         if (!state.ended()) {
-            suspended.retry(new ActiveRun(run, active.message(), steps), 1, now, out);
+            suspended.retry(new ActiveRun(run, active.message(), steps), Transition.ANSWER, 1, now, out);
         }
     }
 

@@ -10,6 +10,7 @@ import kontor.kernel.flow.GateSignal.Supersede;
 import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.flow.Superseded;
 import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.sdk.spi.Code;
@@ -80,7 +81,7 @@ final class Debounces {
         if (pass != null && pass.status() == Status.SUPERSEDED) {
             if (signal.fate() == Fate.EXECUTES) {
                 // As a retry, it looks for a newer message that has run meanwhile.
-                passes.next(pass.reinstated(LoadedRun.Start.RETRY.name()), now, out);
+                passes.next(pass.reinstated(PreviousAttempt.FAILED.wordAtGate()), now, out);
             } else {
                 var named = signal.by() == null ? pass : pass.supersededBy(signal.by());
                 passes.due(named.in(signal.fate() == Fate.COMPLETES ? Status.ENDING : Status.DROPPED), out);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import kontor.kernel.message.RowFailure;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.BranchPlan;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param failed rows whose run did not complete
  * @param failures a sample of the failed rows
  * @param branches null unless the step is an {@code all} or {@code first}. That has no noun, and a page for each item
+ * @param working those of the pages in flight that have not reported that their rows only wait; null for all. Internal to the runtime
  */
 public record EachState(
         String noun,
@@ -34,10 +36,26 @@ public record EachState(
         long completed,
         long failed,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RowFailure> failures,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BranchPlan branches) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BranchPlan branches,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Integer> working) {
     public EachState {
         // States that earlier releases stored have no such list.
         failures = failures == null ? List.of() : List.copyOf(failures);
+    }
+
+    /** Creates a state whose pages all work. */
+    public EachState(
+            String noun,
+            JsonNode where,
+            @Nullable String after,
+            boolean exhausted,
+            int nextPage,
+            List<Integer> inFlight,
+            long completed,
+            long failed,
+            List<RowFailure> failures,
+            @Nullable BranchPlan branches) {
+        this(noun, where, after, exhausted, nextPage, inFlight, completed, failed, failures, branches, null);
     }
 
     /** Creates the state of an {@code each}. */
@@ -80,7 +98,33 @@ public record EachState(
 
     /** Returns a copy with another form of its filter. */
     public EachState with(JsonNode filter) {
-        return new EachState(noun, filter, after, exhausted, nextPage, inFlight, completed, failed, failures, branches);
+        return new EachState(
+                noun, filter, after, exhausted, nextPage, inFlight, completed, failed, failures, branches, working);
+    }
+
+    /** Returns the pages in flight whose rows are at work. */
+    List<Integer> workingPages() {
+        return working == null ? inFlight : working;
+    }
+
+    /** Returns the state after a page has reported that its remaining rows wait. */
+    EachState afterWaiting(int page) {
+        return new EachState(
+                noun,
+                where,
+                after,
+                exhausted,
+                nextPage,
+                inFlight,
+                completed,
+                failed,
+                failures,
+                branches,
+                without(workingPages(), page));
+    }
+
+    private static List<Integer> without(List<Integer> pages, int gone) {
+        return pages.stream().filter(page -> page != gone).toList();
     }
 
     /** Whether the branch of the next item may begin. */
@@ -110,12 +154,16 @@ public record EachState(
                 List.copyOf(pages),
                 completed,
                 failed,
-                failures);
+                failures,
+                null,
+                working == null || ids.isEmpty()
+                        ? working
+                        : Stream.concat(working.stream(), Stream.of(nextPage)).toList());
     }
 
     /** Returns the state after a page has reported, with this many bytes. */
     EachState afterPage(int done, long moreCompleted, long moreFailed, List<RowFailure> moreFailures, long bytes) {
-        var pages = inFlight.stream().filter(page -> page != done).toList();
+        var pages = without(inFlight, done);
         return new EachState(
                 noun,
                 where,
@@ -126,7 +174,8 @@ public record EachState(
                 completed + moreCompleted,
                 failed + moreFailed,
                 RowFailure.joined(failures, moreFailures),
-                branches == null ? null : branches.plus(bytes));
+                branches == null ? null : branches.plus(bytes),
+                working == null ? null : without(working, done));
     }
 
     /** Whether all pages were handed out and have reported. */

@@ -137,7 +137,9 @@ final class EachSteps {
 
     private boolean hasRoom(EachState state) {
         return state.branches() == null
-                ? !state.exhausted() && state.inFlight().size() < pagesInFlight
+                ? !state.exhausted()
+                        && state.workingPages().size() < pagesInFlight
+                        && state.inFlight().size() < Limits.OPEN_PAGES
                 : state.hasRoomForBranch();
     }
 
@@ -255,6 +257,16 @@ final class EachSteps {
     /** Whether a run still waits at this step for rows or branches. */
     boolean isOpen(String run, int step) {
         return open.containsKey(key(run, step));
+    }
+
+    /** Lets another page begin in place of one whose remaining rows wait. */
+    void waits(String run, int step, int page, Moment now, Out out) {
+        var each = open.get(key(run, step));
+        if (each != null && !each.state.exhausted() && each.state.workingPages().contains(page)) {
+            each.state = each.state.afterWaiting(page);
+            save(each, out);
+            advance(each, now, out);
+        }
     }
 
     void done(Envelope.PageDone done, Moment now, Out out) {

@@ -8,6 +8,7 @@ import kontor.kernel.message.RowFailure;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.OperationRecord;
+import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.Rereading;
 import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunRecord;
@@ -20,13 +21,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies a parent's outcome to one of the branches or rows that are compensated together with it, once that has been read. */
 final class HeldRuns {
+    private final ShardContext context;
     private final Outbox outbox;
     private final PageVisits visits;
     private final Runs runs;
     private final RunCompletion completion;
     private final SuspendedRuns suspended;
 
-    HeldRuns(Outbox outbox, PageVisits visits, Runs runs, RunCompletion completion, SuspendedRuns suspended) {
+    HeldRuns(
+            ShardContext context,
+            Outbox outbox,
+            PageVisits visits,
+            Runs runs,
+            RunCompletion completion,
+            SuspendedRuns suspended) {
+        this.context = context;
         this.outbox = outbox;
         this.visits = visits;
         this.runs = runs;
@@ -58,10 +67,11 @@ final class HeldRuns {
         if (read == null || !read.run().awaitsParent() || read.run().isCancelling()) {
             return false;
         }
-        var loaded = new LoadedRun(read.run(), read.message(), read.steps(), LoadedRun.Start.RETRY);
+        var loaded = new LoadedRun(read.run(), read.message(), read.steps(), PreviousAttempt.FAILED);
         runs.moved(
                 loaded,
-                loaded.run.ended(RunState.COMPLETED, now.date(), null, loaded.run.result()),
+                loaded.run.ended(
+                        context.after(Transition.COMPLETE, loaded.run).state(), now.date(), null, loaded.run.result()),
                 Branches.outcome(loaded.run),
                 out);
         out.over(loaded.run, loaded.message);
@@ -95,7 +105,7 @@ final class HeldRuns {
         boolean isGivenUp = run.state() == RunState.CANCELLED && error != null;
         if (Undo.pending(read.steps()) > 0 && !isGivenUp) {
             var loaded =
-                    new LoadedRun(run.operated(undo.operation()), read.message(), read.steps(), LoadedRun.Start.RETRY);
+                    new LoadedRun(run.operated(undo.operation()), read.message(), read.steps(), PreviousAttempt.FAILED);
             if ((error == null || Undo.follows(error))
                     && visit.tried.add(run.id())
                     && completion.compensatesIfWanted(loaded, now, out)) {

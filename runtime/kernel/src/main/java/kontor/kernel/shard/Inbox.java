@@ -148,7 +148,7 @@ final class Inbox {
             if (error == null) {
                 runs.begin(run, message, now, out);
             } else if (run.rule().equals(Undelivered.RULE)) {
-                var failed = run.ended(RunState.FAILED, run.startedAt(), error, null);
+                var failed = run.ended(context.after(Transition.FAIL, run).state(), run.startedAt(), error, null);
                 out.event(new ShardEvent.Moved(failed));
                 out.over(failed, message);
             } else {

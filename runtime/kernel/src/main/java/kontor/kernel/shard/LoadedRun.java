@@ -8,6 +8,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.BatchSteps;
+import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
@@ -23,7 +24,7 @@ final class LoadedRun {
     /** The steps with which it was started. */
     final List<StepRecord> steps;
 
-    final Start start;
+    final PreviousAttempt previous;
     long token;
     /** Since when it has been ready to continue. */
     Instant due;
@@ -42,24 +43,14 @@ final class LoadedRun {
     private @Nullable StepRecord compensationMarker;
     private Set<String> handled = Set.of();
 
-    /** How the previous attempt ended. */
-    enum Start {
-        /** There was none, or it was suspended: no unrecorded step was attempted. */
-        FIRST,
-        /** It failed, and recorded its steps. */
-        RETRY,
-        /** It was interrupted. */
-        INTERRUPTED
-    }
-
-    LoadedRun(RunRecord run, Message message, List<StepRecord> steps, Start start) {
+    LoadedRun(RunRecord run, Message message, List<StepRecord> steps, PreviousAttempt previous) {
         this.run = run;
         this.message = message;
         this.steps = steps;
-        this.start = start == Start.INTERRUPTED && run.awaitsResumption() ? Start.RETRY : start;
+        this.previous = previous;
         this.due = run.startedAt();
         steps.forEach(this::note);
-        this.isInDoubt = this.start == Start.INTERRUPTED;
+        this.isInDoubt = previous == PreviousAttempt.INTERRUPTED;
     }
 
     /** Estimates its heap. Parsed JSON takes about six times its text, and the rule has a copy as records. */
@@ -74,7 +65,7 @@ final class LoadedRun {
     }
 
     Ticket ticket() {
-        return new Ticket(run, message, steps, start == Start.FIRST, start == Start.INTERRUPTED);
+        return new Ticket(run, message, steps, previous.isClean(), previous == PreviousAttempt.INTERRUPTED);
     }
 
     /** Notes a recorded step. */
@@ -118,7 +109,12 @@ final class LoadedRun {
 
     /** Whether it has certainly taken no step, so that another run may go before it. */
     boolean isUntouched() {
-        return start != Start.INTERRUPTED && (last < 0 || (last == 0 && lastKind == StepKind.DISCARDED));
+        return previous != PreviousAttempt.INTERRUPTED && (last < 0 || (last == 0 && lastKind == StepKind.DISCARDED));
+    }
+
+    /** Returns what precedes its next attempt if it stops now, between two steps. */
+    PreviousAttempt soFar() {
+        return previous == PreviousAttempt.NONE && !isUntouched() ? PreviousAttempt.SUSPENDED : previous;
     }
 
     boolean isOpen(int step) {
@@ -128,6 +124,12 @@ final class LoadedRun {
     /** Whether the run executes, and can do nothing before this step has its outcome. */
     boolean waitsAt(int step) {
         return token > 0 && step == last && isOpen(step);
+    }
+
+    /** Whether it waits for the rows of an {@code each}, or for branches. */
+    boolean waitsForChildren() {
+        return run.state() == RunState.WAITING
+                && (lastKind == StepKind.EACH || lastKind == StepKind.ALL || lastKind == StepKind.FIRST);
     }
 
     /** Whether the body of a batch was given this message. */
@@ -151,7 +153,7 @@ final class LoadedRun {
                 && run.state() != RunState.BLOCKED
                 && !run.state().ended()
                 && !run.awaitsParent()
-                && (start == Start.INTERRUPTED
+                && (previous == PreviousAttempt.INTERRUPTED
                         || isPausedHalfway()
                         || switch (lastKind) {
                             case ASK -> true;

@@ -1,8 +1,11 @@
 package kontor.kernel.shard;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.RowFailure;
@@ -14,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The pages of {@code each} steps whose rows are visited here, until the last of their runs has ended. */
 final class OpenPages {
+    private static final int STUCK_FRACTION = 10;
+
     private final Map<String, Page> pages = new HashMap<>();
 
     private static final class Page {
@@ -23,6 +28,13 @@ final class OpenPages {
         int completed;
         int failed;
         List<RowFailure> failures;
+        /** The rows that back off, are blocked, or wait for their own rows or branches. It is empty after a crash. */
+        final Set<String> stuck = new HashSet<>();
+        /** The ids of its runs, from when they are first needed until it has reported that they wait. */
+        @Nullable
+        List<String> runs;
+
+        boolean waits;
 
         Page(Message message, int open, int completed, int failed) {
             this.message = message;
@@ -45,11 +57,47 @@ final class OpenPages {
     /** Returns all runs of a page that is still open, including those that have ended. */
     List<String> runs(Envelope.PageCancelled cancelled) {
         var page = pages.get(EachPage.id(cancelled.run(), cancelled.step(), cancelled.page()));
-        return page == null
-                ? List.of()
-                : page.page.ids().stream()
-                        .map(row -> EachPage.run(page.message, page.page.rule(), row))
-                        .toList();
+        return page == null ? List.of() : runsOf(page);
+    }
+
+    private static List<String> runsOf(Page page) {
+        return page.page.ids().stream()
+                .map(row -> EachPage.run(page.message, page.page.rule(), row))
+                .toList();
+    }
+
+    List<String> ids() {
+        return pages.keySet().stream().sorted().toList();
+    }
+
+    /** Notes whether a row that leaves memory is stuck. */
+    void left(RunRecord row, boolean isStuck) {
+        if (pages.get(row.message()) instanceof Page page) {
+            if (isStuck) {
+                page.stuck.add(row.id());
+            } else {
+                page.stuck.remove(row.id());
+            }
+        }
+    }
+
+    /**
+     * Returns a page of an {@code each} the first time that its remaining rows only wait; otherwise null. If many are stuck, as when a partner
+     * is down, further rows would only join them.
+     */
+    @Nullable
+    EachPage beginsToWait(String id, Predicate<String> isAtWork) {
+        var page = pages.get(id);
+        if (page == null
+                || page.waits
+                || page.page.branch()
+                || page.stuck.size() * STUCK_FRACTION > page.page.ids().size()) {
+            return null;
+        }
+        var runs = page.runs == null ? runsOf(page) : page.runs;
+        page.waits = runs.reversed().stream().noneMatch(isAtWork);
+        page.runs = page.waits ? null : runs;
+        return page.waits ? page.page : null;
     }
 
     /** Counts a run as open again that was counted as completed. */

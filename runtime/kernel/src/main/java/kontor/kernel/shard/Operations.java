@@ -12,6 +12,7 @@ import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.Doubts;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.Rereading;
+import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
@@ -147,7 +148,7 @@ final class Operations {
         switch (operation.operation()) {
             case RETRY -> retry(active, now, out);
             case WAKE -> suspended.endPause(active, now, out);
-            case NEWEST -> moveToNewest(active, now, out);
+            case NEWEST -> moveToNewest(active, loaded, now, out);
             case CANCEL, UNDO -> cancel(active, loaded, operation, now, out);
         }
     }
@@ -164,21 +165,18 @@ final class Operations {
 
     private RunState stateAfter(RunRecord run, Operation operation) {
         var next = RunLifecycle.next(run.state(), Input.of(operation));
-        if (next != RunState.RUNNING || runs.isQueued(run.id())) {
+        if (next != RunState.RUNNING || run.state() == next || runs.hasPlace(run.id())) {
             return next;
         }
-        var after = runs.find(run.id());
-        if (after != null) {
-            return after.run.state();
-        }
-        // A run that was not loaded has no rule to continue with, or is queued at a gate.
+        // A run without a place has no rule to continue with, or is queued at a gate.
         return context.model().ruleOf(run) == null ? RunState.BLOCKED : RunState.WAITING;
     }
 
     private static KontorException refusal(RunState state, Operation operation) {
         var which = switch (operation) {
             case RETRY -> "only a failed, refused, retrying or blocked run can be retried";
-            case NEWEST -> "a run that is running, completed or cancelled cannot be moved";
+            case NEWEST ->
+                "a run that is executing, was interrupted, or has completed or been cancelled cannot be moved";
             case WAKE -> "only a sleeping or retrying run, or one that waits with a timeout, can be woken";
             case CANCEL -> "a run that has ended cannot be cancelled, unless it has failed";
             case UNDO ->
@@ -194,7 +192,7 @@ final class Operations {
     private void retry(ActiveRun active, Moment now, Out out) {
         var run = active.run();
         if (!run.state().ended()) {
-            suspended.retry(active, run.attempts() + 1, now.clock(), out);
+            suspended.retry(active, Transition.RETRY, run.attempts() + 1, now.clock(), out);
             return;
         }
         if (completion.redelivers(active, now, out)) {
@@ -207,10 +205,15 @@ final class Operations {
         if (!changed.isEmpty()) {
             out.event(new ShardEvent.Stepped(run.id(), changed));
         }
-        suspended.retry(new ActiveRun(run, active.message(), replaced(active.steps(), changed)), 1, now.clock(), out);
+        suspended.retry(
+                new ActiveRun(run, active.message(), replaced(active.steps(), changed)),
+                Transition.RETRY,
+                1,
+                now.clock(),
+                out);
     }
 
-    private void moveToNewest(ActiveRun active, Moment now, Out out) {
+    private void moveToNewest(ActiveRun active, @Nullable LoadedRun loaded, Moment now, Out out) {
         var run = active.run();
         var rule = context.model().rule(run.rule());
         if (rule != null) {
@@ -222,14 +225,22 @@ final class Operations {
             run = run.following(
                     run.release().movedTo(context.model().release(), now.date()).forcing(last + 1), rule.fingerprint());
         }
-        if (RunLifecycle.next(run.state(), Input.NEWEST) != RunState.RUNNING) {
-            reads.changed(run.id());
-            out.event(new ShardEvent.Moved(run));
-            // The read that brought the run may have been that of its timer.
-            Runs.timer(run, out);
-            suspended.reloadIfDue(run.id(), out);
-        } else {
+        if (!Transition.FOLLOW_NEWEST.appliesTo(run.phase())) {
             retry(new ActiveRun(run, active.message(), active.steps()), now, out);
+            return;
+        }
+        run = context.after(Transition.FOLLOW_NEWEST, run);
+        if (loaded != null) {
+            runs.moved(loaded, run, null, out);
+            return;
+        }
+        reads.changed(run.id());
+        out.event(new ShardEvent.Moved(run));
+        // The read that brought the run may have been that of its timer, its gate or its answer.
+        Runs.timer(run, out);
+        suspended.reloadIfDue(run.id(), out);
+        if (run.phase() == RunPhase.QUEUED && !runs.isQueued(run.id())) {
+            reads.request(run.id(), out);
         }
     }
 

@@ -190,11 +190,4 @@ final class PassTable {
                 .toList();
         return new FlowFigures(gates.figures(), rules, true);
     }
-
-    FlowFigures.Place place(String run) {
-        var pass = passes.get(run);
-        var waits = pass != null && (pass.status() == Status.QUEUED || pass.status() == Status.SUPERSEDED);
-        return new FlowFigures.Place(
-                pass != null && waits ? pass.route().get(pass.held()).gate() : null);
-    }
 }

@@ -21,9 +21,9 @@ import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.run.BatchSteps;
+import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
-import kontor.kernel.shard.LoadedRun.Start;
 import org.jspecify.annotations.Nullable;
 
 /** Flow control in a shard: takes its runs through their gates, and drives the gates that it owns. */
@@ -94,11 +94,11 @@ final class Passes {
         if (pass.status() != Status.ADMITTED) {
             return false;
         }
-        if (context.isPaused(loaded.run.rule())) {
+        if (context.pauses().isPaused(loaded.run.rule())) {
             setAside(pass, now, out);
             return false;
         }
-        if (lacksMemory || context.holds(loaded.run.rule())) {
+        if (lacksMemory || context.pauses().holds(loaded.run.rule())) {
             // Its permits stay unused. A throttle would otherwise give out more, and all those runs would start
             // together.
             passes.due(pass, out);
@@ -115,8 +115,8 @@ final class Passes {
                 && rule.flow().group() != null;
     }
 
-    // Other rules must not wait for its permits.
-    private void setAside(Pass pass, Instant now, Out out) {
+    /** Leaves an admitted run in the store until the pauses change. Other rules must not wait for its permits. */
+    void setAside(Pass pass, Instant now, Out out) {
         if (sharesLimits(pass)) {
             returnLimits(pass, now, out);
         } else {
@@ -140,8 +140,10 @@ final class Passes {
 
     /** Takes the permits of shared limits from a run that a pause has stopped, and returns whether it had any. */
     boolean givesWayWhilePaused(LoadedRun loaded, Instant now, Out out) {
-        if (passes.of(loaded.run.id()) instanceof Pass pass && sharesLimits(pass) && context.isPaused(pass.rule())) {
-            setAside(pass.continuing(loaded.start.name()), now, out);
+        if (passes.of(loaded.run.id()) instanceof Pass pass
+                && sharesLimits(pass)
+                && context.pauses().isPaused(pass.rule())) {
+            setAside(pass.continuing(loaded.soFar().wordAtGate()), now, out);
             return true;
         }
         return false;
@@ -156,7 +158,7 @@ final class Passes {
             passes.release(before, route, false, now, out);
         }
         int held = route.size();
-        var throttled = isNew || loaded.start != Start.FIRST;
+        var throttled = isNew || !loaded.previous.isClean();
         if (before != null && before.status() == Status.ADMITTED) {
             throttled = before.terms().throttled();
         }
@@ -164,7 +166,7 @@ final class Passes {
         var exclusive = rule == null
                 ? before != null && before.terms().exclusive()
                 : rule.flow().exclusive();
-        var terms = new Pass.Terms("", 0, null, loaded.start.name(), throttled, exclusive);
+        var terms = new Pass.Terms("", 0, null, loaded.soFar().wordAtGate(), throttled, exclusive);
         if (rule == null) {
             return Pass.queued(run, route, held, terms);
         }
@@ -188,7 +190,7 @@ final class Passes {
 
     /** Lets a new run end with an error, without executing. */
     void fail(RunRecord run, Outcome.Refused error, Out out) {
-        var terms = new Pass.Terms("", 0, null, Start.FIRST.name(), false, false);
+        var terms = new Pass.Terms("", 0, null, PreviousAttempt.NONE.wordAtGate(), false, false);
         passes.due(Pass.queued(run, List.of(), 0, terms).ending(error), out);
     }
 
@@ -232,7 +234,7 @@ final class Passes {
     /** Takes the permits of shared limits from a run whose branches a pause holds. It keeps its turn. */
     void waitsForPausedBranches(Pass pass, Instant now, Out out) {
         if (pass.status() == Status.EXECUTING
-                && context.isPaused(pass.rule())
+                && context.pauses().isPaused(pass.rule())
                 && sharesLimits(pass)
                 && holdsLimits(pass)) {
             keepOnlyTurn(pass, Status.EXECUTING, now, out);
@@ -403,7 +405,7 @@ final class Passes {
         }
         setTimer(gates.nextDue(), out);
         setTimer(askers.nextDue(), out);
-        admitted.read(context.holdsAll(), out);
+        admitted.read(context.pauses().holdsAll(), out);
     }
 
     private void setTimer(@Nullable Instant due, Out out) {

@@ -39,7 +39,7 @@ final class RecoveryOrder {
                 while (earlier != null
                         && !earlier.isEmpty()
                         && !since(earlier.element()).isAfter(run.startedAt())
-                        && isTaken.test(run)) {
+                        && (run.hasNotBegun() || isTaken.test(run))) {
                     visitor.accept(earlier.remove());
                 }
                 visitor.accept(run);

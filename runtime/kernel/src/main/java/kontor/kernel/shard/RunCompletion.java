@@ -17,6 +17,7 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.OperationRecord;
+import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.Refusals;
 import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunHost;
@@ -25,7 +26,6 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Undo;
-import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.Retry;
 import kontor.sdk.spi.Code;
@@ -46,6 +46,7 @@ final class RunCompletion {
     private final Outbox outbox;
     private final PendingReads reads;
     private final OpenPages pages;
+    private final WaitingRows rows;
     private final Batches batches;
     private final Runs runs;
     private final Ticks ticks;
@@ -56,6 +57,7 @@ final class RunCompletion {
             Outbox outbox,
             PendingReads reads,
             OpenPages pages,
+            WaitingRows rows,
             Batches batches,
             Runs runs,
             Ticks ticks,
@@ -65,6 +67,7 @@ final class RunCompletion {
         this.outbox = outbox;
         this.reads = reads;
         this.pages = pages;
+        this.rows = rows;
         this.batches = batches;
         this.runs = runs;
         this.ticks = ticks;
@@ -80,11 +83,11 @@ final class RunCompletion {
             case End.Returned(var value) -> {
                 // A rule that answers a caller completes regardless. Any other run fails, and names the rows that did
                 // not complete.
-                var rows = answers(loaded) ? null : RowFailures.of(loaded.steps);
-                if (rows == null && loaded.hasUndos() && EachPage.isJoint(loaded.message)) {
+                var failed = answers(loaded) ? null : RowFailures.of(loaded.steps);
+                if (failed == null && loaded.hasUndos() && EachPage.isJoint(loaded.message)) {
                     hold(loaded, value, now, out);
                 } else {
-                    end(loaded, rows == null ? Input.COMPLETE : Input.FAIL, rows, value, now, out);
+                    end(loaded, failed == null ? Transition.COMPLETE : Transition.FAIL, failed, value, now, out);
                 }
             }
             case End.Stopped(var code, var detail, var trace) ->
@@ -140,7 +143,7 @@ final class RunCompletion {
     private void failed(LoadedRun loaded, Refused error, Moment now, Out out) {
         var marker = loaded.compensationMarker();
         if (marker != null) {
-            end(loaded, Input.FAIL, compensationFailed(Undo.error(marker), error), null, now, out);
+            end(loaded, Transition.FAIL, compensationFailed(Undo.error(marker), error), null, now, out);
         } else if (loaded.hasUndos() && Undo.follows(error)) {
             beginCompensation(loaded, error, now, out);
         } else {
@@ -148,11 +151,11 @@ final class RunCompletion {
         }
     }
 
-    private Input failOrRefuse(LoadedRun loaded, Refused error) {
+    private Transition failOrRefuse(LoadedRun loaded, Refused error) {
         if (Cancellations.isReason(error)) {
-            return Input.CANCEL;
+            return Transition.CANCEL;
         }
-        return Refusals.isAnswer(error.code(), answers(loaded)) ? Input.REFUSE : Input.FAIL;
+        return Refusals.isAnswer(error.code(), answers(loaded)) ? Transition.REFUSE : Transition.FAIL;
     }
 
     // The run of a row has no caller to answer. The caller of a branch's parent waits for the branch.
@@ -191,9 +194,15 @@ final class RunCompletion {
 
     // --- ending
 
-    /** Ends a run in the state that follows the input. */
-    void end(LoadedRun loaded, Input input, @Nullable Refused error, @Nullable JsonNode value, Moment now, Out out) {
-        var state = RunLifecycle.next(loaded.run.state(), input);
+    /** Ends a run. */
+    void end(
+            LoadedRun loaded,
+            Transition transition,
+            @Nullable Refused error,
+            @Nullable JsonNode value,
+            Moment now,
+            Out out) {
+        var state = context.after(transition, loaded.run).state();
         var rule = context.model().ruleOf(loaded.run);
         var shown = value == null ? null : withoutSecrets(loaded.message, rule, value);
         var outcome = outcome(state, error, value);
@@ -217,7 +226,7 @@ final class RunCompletion {
     /** Keeps a child open that its parent may still compensate, so that the store retains its steps and its release. */
     private void hold(LoadedRun loaded, JsonNode value, Moment now, Out out) {
         loaded.run = loaded.run.with(RunState.RUNNING, null, null, HELD, value);
-        runs.suspendAs(loaded, Input.WAIT, now.date().plus(Retention.FAILED), out);
+        runs.suspendAs(loaded, Transition.AWAIT_PARENT, now.date().plus(Retention.FAILED), out);
         // For its gates and its page, it has completed.
         loaded.run = loaded.run.ended(RunState.COMPLETED, now.date(), null, value);
         runs.leave(loaded, Status.SUSPENDED, now.clock(), out);
@@ -229,7 +238,7 @@ final class RunCompletion {
 
     /** Handles the timer of such a child: a failed parent that nobody attends to never tells it anything. */
     void holdFurther(LoadedRun loaded, Moment now, Out out) {
-        runs.suspendAs(loaded, Input.WAIT, now.date().plus(Retention.FAILED), out);
+        runs.suspendAs(loaded, Transition.AWAIT_PARENT, now.date().plus(Retention.FAILED), out);
         askParent(loaded, false, now, out);
     }
 
@@ -255,6 +264,8 @@ final class RunCompletion {
         var finished = pages.ended(loaded.run, loaded.hasUndos());
         if (finished != null) {
             outbox.post(finished.shard(), finished.done(), now, out);
+        } else {
+            rows.left(loaded, now.clock(), out);
         }
     }
 
@@ -283,9 +294,10 @@ final class RunCompletion {
         } else {
             return false;
         }
-        var loaded = new LoadedRun(run.starting(1, run.fingerprint()), message, List.of(), LoadedRun.Start.RETRY);
+        var started = context.after(Transition.START, context.after(Transition.RETRY, run, PreviousAttempt.FAILED));
+        var loaded = new LoadedRun(started.atAttempt(1, null), message, List.of(), PreviousAttempt.FAILED);
         out.event(new ShardEvent.Moved(loaded.run));
-        end(loaded, error == null ? Input.COMPLETE : Input.FAIL, error, null, now, out);
+        end(loaded, error == null ? Transition.COMPLETE : Transition.FAIL, error, null, now, out);
         return true;
     }
 
@@ -318,7 +330,7 @@ final class RunCompletion {
         }
         if (!compensatesIfWanted(loaded, now, out)) {
             withdrawTask(loaded, now, out);
-            end(loaded, Input.CANCEL, null, null, now, out);
+            end(loaded, Transition.CANCEL, null, null, now, out);
         }
     }
 
@@ -341,13 +353,14 @@ final class RunCompletion {
     /** Cancels a run that has ended, so that it needs no more attention. Its error stays readable. */
     void dismiss(ActiveRun active, Moment now, Out out) {
         var run = active.run();
-        var loaded = new LoadedRun(run, active.message(), active.steps(), LoadedRun.Start.RETRY);
+        var loaded = new LoadedRun(run, active.message(), active.steps(), PreviousAttempt.FAILED);
         if (compensatesIfWanted(loaded, now, out)) {
             return;
         }
         withdrawTask(loaded, now, out);
         batches.dismissed(active, now.clock(), out);
-        var dismissed = run.ended(RunState.CANCELLED, now.date(), run.error(), run.result());
+        var transition = run.state() == RunState.REFUSED ? Transition.LEAVE_BATCH : Transition.CANCEL;
+        var dismissed = run.ended(context.after(transition, run).state(), now.date(), run.error(), run.result());
         reads.changed(run.id());
         out.event(new ShardEvent.Moved(dismissed));
         visits.keep(loaded, now, out);

@@ -1,11 +1,11 @@
 package kontor.kernel.shard;
 
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.BatchSteps;
+import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
@@ -13,33 +13,14 @@ import kontor.kernel.run.Undo;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * A run's life as a table: for each input and state, the state that follows. A dash means that the input is ignored or, if it is a
- * manual operation, refused. A new run is {@code RUNNING}, or {@code BLOCKED} if its rule is gone.
+ * A run's life by the states that the API shows, and the manual operations that a run allows. Both follow from the table in
+ * {@code Transition}.
  *
- * <p>One decision can take two transitions: a run that becomes {@code RUNNING} may wait at a gate, or be blocked, at once. Two cells
- * have a further condition: {@code WAKE} needs a wait with a timeout, and {@code CANCEL} stops an executing run at its next step.
- * A run that is cancelled and compensates is {@code RUNNING} until it has, even if it had ended before.
+ * <p>An input that does not apply is ignored or, if it is a manual operation, refused. One decision can take two transitions: a run that
+ * becomes {@code RUNNING} may wait at a gate, or be blocked, at once. {@code WAKE} needs a wait with a timeout, and {@code CANCEL} stops an
+ * executing run at its next step. A run that is cancelled and compensates is {@code RUNNING} until it has, even if it had ended before.
  */
 public final class RunLifecycle {
-    private static final Map<Input, Map<RunState, RunState>> NEXT = parse("""
-            input     RUNNING    SLEEPING   WAITING    BLOCKED    RETRYING   COMPLETED  FAILED     REFUSED  CANCELLED
-            SLEEP     SLEEPING   -          -          -          -          -          -          -        -
-            WAIT      WAITING    -          -          -          -          -          -          -        -
-            BACK_OFF  RETRYING   -          -          -          -          -          -          -        -
-            BLOCK     BLOCKED    -          -          -          -          -          -          -        -
-            COMPLETE  COMPLETED  -          -          -          -          -          -          -        -
-            FAIL      FAILED     -          -          -          -          -          -          -        -
-            REFUSE    REFUSED    -          -          -          -          -          -          -        -
-            TIMER     -          RUNNING    RUNNING    -          RUNNING    -          -          -        -
-            ANSWER    -          -          RUNNING    -          -          -          -          -        -
-            DEPLOY    -          -          -          RUNNING    -          -          -          -        -
-            RECOVER   RUNNING    -          -          RUNNING    -          -          -          -        -
-            RETRY     -          -          -          RUNNING    RUNNING    -          RUNNING    RUNNING  -
-            NEWEST    -          SLEEPING   WAITING    RUNNING    RUNNING    -          RUNNING    RUNNING  -
-            WAKE      -          RUNNING    RUNNING    -          RUNNING    -          -          -        -
-            CANCEL    CANCELLED  CANCELLED  CANCELLED  CANCELLED  CANCELLED  -          CANCELLED  -        -
-            """);
-
     /** Something that happens to a run. The last four are the manual {@linkplain Operation operations}. */
     public enum Input {
         /** The body sleeps. */
@@ -83,27 +64,45 @@ public final class RunLifecycle {
 
     /** Whether an input applies to a run in this state. */
     public static boolean allows(RunState state, Input input) {
-        return row(input).containsKey(state);
+        return transition(RunPhase.of(state), input).isPresent();
+    }
+
+    private static Optional<Transition> transition(RunPhase phase, Input input) {
+        var candidates = switch (input) {
+            case TIMER -> Stream.of(Transition.WAKE);
+            case DEPLOY -> Stream.of(Transition.UNBLOCK);
+            case RECOVER -> Stream.of(Transition.HOLD, Transition.UNBLOCK);
+            case NEWEST -> Stream.of(Transition.RETRY, Transition.FOLLOW_NEWEST);
+            case SLEEP, WAIT, BACK_OFF, BLOCK, COMPLETE, FAIL, REFUSE, ANSWER, RETRY, WAKE, CANCEL ->
+                Stream.of(Transition.valueOf(input.name()));
+        };
+        return candidates.filter(one -> one.appliesTo(phase)).findFirst();
     }
 
     /** Whether a manual operation applies to a run. Its steps only matter for batches and for compensating. */
     static boolean allows(RunRecord run, List<StepRecord> steps, Operation operation) {
-        if (operation == Operation.UNDO) {
+        var phase = run.phase();
+        boolean applies = transition(phase, Input.of(operation)).isPresent();
+        return switch (operation) {
+            case RETRY -> applies;
+            // Other code might repeat the step that a queued run has left in doubt.
+            case NEWEST -> applies && !(phase == RunPhase.QUEUED && run.wasInterrupted());
+            case WAKE -> (applies && !lacksTimeout(run)) || phase == RunPhase.AWAITING_PARENT;
+            // A batch may be refused for one of its messages, which must then be taken out.
+            case CANCEL ->
+                applies
+                        || (Transition.LEAVE_BATCH.appliesTo(phase)
+                                && BatchSteps.isInBatch(steps)
+                                && !run.endedWithItsPerson());
             // The effects of a batch belong to all its messages.
-            return !BatchSteps.isInBatch(steps)
-                    && (allows(run.state(), Input.CANCEL)
-                            || (run.state() == RunState.CANCELLED && Undo.pending(steps) > 0));
-        }
-        // Only a timeout gives a woken wait an outcome to continue with.
-        var lacksTimeout = operation == Operation.WAKE && run.state() == RunState.WAITING && run.wakeAt() == null;
-        // A batch may be refused for one of its messages, which must then be taken out.
-        var leavesBatch = operation == Operation.CANCEL
-                && run.state() == RunState.REFUSED
-                && BatchSteps.isInBatch(steps)
-                && !run.endedWithItsPerson();
-        return leavesBatch
-                || (operation == Operation.NEWEST && run.awaitsResumption())
-                || (allows(run.state(), Input.of(operation)) && !lacksTimeout);
+            case UNDO ->
+                !BatchSteps.isInBatch(steps) && (applies || (phase == RunPhase.CANCELLED && Undo.pending(steps) > 0));
+        };
+    }
+
+    /** Only a timeout gives a woken wait an outcome to continue with. The timer of a cancelled run is none. */
+    private static boolean lacksTimeout(RunRecord run) {
+        return run.state() == RunState.WAITING && (run.wakeAt() == null || run.isCancelling());
     }
 
     /** Whether a manual operation applies to at least some runs in a state. */
@@ -125,25 +124,7 @@ public final class RunLifecycle {
 
     /** Returns the state after an input; the same state if the input does not apply. */
     public static RunState next(RunState state, Input input) {
-        return row(input).getOrDefault(state, state);
-    }
-
-    private static Map<RunState, RunState> row(Input input) {
-        return NEXT.getOrDefault(input, Map.of());
-    }
-
-    private static Map<Input, Map<RunState, RunState>> parse(String text) {
-        var lines = text.lines().map(line -> List.of(line.split(" +"))).toList();
-        var table = new EnumMap<Input, Map<RunState, RunState>>(Input.class);
-        for (var line : lines.subList(1, lines.size())) {
-            var row = new EnumMap<RunState, RunState>(RunState.class);
-            for (int i = 1; i < line.size(); i++) {
-                if (!line.get(i).equals("-")) {
-                    row.put(RunState.valueOf(lines.getFirst().get(i)), RunState.valueOf(line.get(i)));
-                }
-            }
-            table.put(Input.valueOf(line.getFirst()), row);
-        }
-        return table;
+        var phase = RunPhase.of(state);
+        return transition(phase, input).map(one -> one.after(phase).state()).orElse(state);
     }
 }

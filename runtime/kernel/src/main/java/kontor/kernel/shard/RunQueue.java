@@ -1,6 +1,5 @@
 package kontor.kernel.shard;
 
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import kontor.kernel.flow.Hold;
 import kontor.kernel.message.Message;
 import kontor.kernel.shard.Turns.Lane;
 import kontor.kernel.shard.Turns.Need;
@@ -17,8 +17,8 @@ import kontor.kernel.shard.Turns.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which runs execute, which wait in memory and which wait in the store, and reads those back. A run that waits in the store is
- * simply {@code running} there, so nothing is written for it. See docs/internals/backlog.md.
+ * Shares memory among the queued runs, and chooses those that are read back from the store for the {@link Dispatcher}. See
+ * docs/internals/backlog.md.
  */
 final class RunQueue {
     /** The runs that wait in memory for one turn take at most this much. */
@@ -62,20 +62,23 @@ final class RunQueue {
 
     // --- room
 
-    /** Whether a run that has its turn may execute now. */
-    boolean hasRoom(Place place) {
-        var line = lines.isEmpty() ? null : lines.get(keyOf(place));
-        return switch (place.need) {
+    /** Returns which room a run lacks that has its turn; null if it has all that it needs. */
+    Hold.@Nullable Reason lackOf(Place place) {
+        boolean hasMemory = switch (place.need) {
             case NOTHING -> true;
-            case MEMORY -> hasMemory(place.lane);
+            case MEMORY, MEMORY_AND_PACE -> hasMemory(place.lane);
             case MEMORY_TO_ANSWER -> place.lane.rule.answering == 0 || hasMemory(place.lane.rule);
-            case MEMORY_AND_PACE -> hasMemory(place.lane) && keepsPace(place.lane, line);
         };
+        if (!hasMemory) {
+            return Hold.Reason.MEMORY;
+        }
+        return place.need != Need.MEMORY_AND_PACE || keepsPace(place.lane, lines.get(keyOf(place)))
+                ? null
+                : Hold.Reason.PACE;
     }
 
-    /** Whether a run waits for its rule to be resumed, or for the rate of that resumption. */
-    boolean isPaused(Place place) {
-        return context.isPaused(place.lane.rule.name) || context.paces(place.lane.rule.name, place.due);
+    boolean awaitsRate(Place place) {
+        return context.pauses().awaitsRate(place.run, place.lane.rule.name, place.due);
     }
 
     boolean hasMemory(String rule) {
@@ -132,7 +135,9 @@ final class RunQueue {
                 return waiting + " of its runs wait for their turn (runs.waiting-per-subject)";
             }
             if (rule.queued.used() / factor >= rule.queued.free()
-                    && ((lane != null && lane.queued > 0) || !hasMemory(rule) || context.holds(rule.name))) {
+                    && ((lane != null && lane.queued > 0)
+                            || !hasMemory(rule)
+                            || context.pauses().holds(rule.name))) {
                 return "its run would have to wait, and the node's heap has no room for a longer queue of that rule (-Xmx)";
             }
         }
@@ -184,7 +189,7 @@ final class RunQueue {
     /** Reads the next runs of a lane, so that a backlog is not worked off one round trip at a time. */
     void readAhead(Place predecessor, Out out) {
         var lane = predecessor.lane;
-        if (lane.queued == 0 || context.holds(lane.rule.name)) {
+        if (lane.queued == 0 || context.pauses().holds(lane.rule.name)) {
             return;
         }
         for (var place : lane.order.stream()
@@ -192,7 +197,7 @@ final class RunQueue {
                 .filter(one -> one.stage == Stage.STORED)
                 .toList()) {
             long bytes = place.bytes == 0 ? predecessor.bytes : place.bytes;
-            if (bytes == 0 || isPaused(place) || !mayWaitInMemory(lane, bytes)) {
+            if (bytes == 0 || awaitsRate(place) || !mayWaitInMemory(lane, bytes)) {
                 return;
             }
             read(place, Stage.AHEAD, bytes, out);
@@ -210,7 +215,7 @@ final class RunQueue {
     void proceed(Out out) {
         if (!lines.isEmpty()) {
             for (var key : List.copyOf(lines.keySet())) {
-                if (!context.holds(key.rule()) && lines.get(key) instanceof Line line) {
+                if (!context.pauses().holds(key.rule()) && lines.get(key) instanceof Line line) {
                     serve(key, line, out);
                 }
             }
@@ -223,11 +228,8 @@ final class RunQueue {
             noteFlood(key.rule());
         }
         for (var place = next(line); place != null; place = next(line)) {
-            if (context.paces(key.rule(), place.due)) {
-                if (!context.takeFromRate(key.rule())) {
-                    return;
-                }
-                place.due = Instant.MAX;
+            if (awaitsRate(place) && !context.pauses().passesRate(place.run, key.rule())) {
+                return;
             }
             line.stalled = 0;
             line.overdue = Math.max(0, line.overdue - 1);
@@ -239,7 +241,7 @@ final class RunQueue {
     private @Nullable Place next(Line line) {
         for (var ready : line.lanes.values()) {
             var place = ready.getFirst();
-            if (line.stalled >= DEADLOCKED_NUDGES || hasRoom(place)) {
+            if (line.stalled >= DEADLOCKED_NUDGES || lackOf(place) == null) {
                 return place;
             }
             if (place.lane.active == 0) {
@@ -261,6 +263,7 @@ final class RunQueue {
     }
 
     boolean needsNudge() {
-        return !lines.isEmpty() && lines.keySet().stream().anyMatch(key -> !context.holds(key.rule()));
+        return !lines.isEmpty()
+                && lines.keySet().stream().anyMatch(key -> !context.pauses().holds(key.rule()));
     }
 }

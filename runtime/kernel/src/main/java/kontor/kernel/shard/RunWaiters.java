@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import kontor.kernel.flow.Hold;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.port.Gateway.RunView;
@@ -75,7 +76,7 @@ final class RunWaiters {
             var open = new OpenMessage(waiting, message);
             for (var run : runs) {
                 open.runs.put(run.id(), view(run));
-                if (wait && !run.state().ended() && !context.holdsUntilResumed(run.rule())) {
+                if (wait && !run.state().ended() && !waitsForOperator(run.rule())) {
                     open.open++;
                     byRun.put(run.id(), open);
                 }
@@ -93,6 +94,11 @@ final class RunWaiters {
                 byWaiter.put(waiting.waiter, waiting);
             }
         }
+    }
+
+    private boolean waitsForOperator(String rule) {
+        var reason = context.pauses().reasonFor(rule);
+        return reason == Hold.Reason.RULE_PAUSE || reason == Hold.Reason.NODE_PAUSE;
     }
 
     ResultCollector collect(Object waiter, boolean wait) {

@@ -1,29 +1,27 @@
 package kontor.kernel.shard;
 
-import java.time.Duration;
-import java.time.Instant;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.DoubleSupplier;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Model;
-import kontor.kernel.port.KnownPauses;
-import kontor.kernel.port.RulePauses;
+import kontor.kernel.run.PreviousAttempt;
+import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import org.jspecify.annotations.Nullable;
 
-/** The values that all parts of one shard share. Only the release and the pause change. */
+/** The values that all parts of one shard share. Only the release and the pauses change. */
 final class ShardContext {
     private final int shard;
     private final int shards;
     private final DoubleSupplier jitter;
     private final LogicalClock clock;
     private final Guard guard;
+    private final Pauses pauses;
     private Model model;
-    private boolean paused;
-    private KnownPauses pauses = KnownPauses.NONE;
-    private @Nullable ResumeRates rates;
+    private BiConsumer<RunPhase, Transition> observer = (_, _) -> {};
     private BiFunction<RunRecord, Message, RunRecord> naming = (run, _) -> run;
 
     ShardContext(int shard, int shards, Model model, DoubleSupplier jitter, LogicalClock clock, Guard guard) {
@@ -33,6 +31,7 @@ final class ShardContext {
         this.jitter = jitter;
         this.clock = clock;
         this.guard = guard;
+        this.pauses = new Pauses(model);
     }
 
     int shard() {
@@ -49,68 +48,25 @@ final class ShardContext {
 
     void deploy(Model next) {
         model = next;
+        pauses.deploy(next);
     }
 
-    boolean isPaused() {
-        return paused;
+    Pauses pauses() {
+        return pauses;
     }
 
-    void setPaused(boolean next) {
-        paused = next;
+    /** Returns a run in its next phase. Every change of a phase in the shard goes through here. */
+    RunRecord after(Transition transition, RunRecord run, @Nullable PreviousAttempt previous) {
+        observer.accept(run.phase(), transition);
+        return transition.apply(run, previous);
     }
 
-    /** Whether the runs of all rules that can be paused must wait. */
-    boolean holdsAll() {
-        return paused || pauses.isStale();
+    RunRecord after(Transition transition, RunRecord run) {
+        return after(transition, run, null);
     }
 
-    /** Whether the runs of a rule must wait until it or the node is resumed, or until the node has read the pauses again. */
-    boolean holds(String rule) {
-        return holdsUntilResumed(rule) || mayBePaused(rule);
-    }
-
-    /** Whether they wait for an operator. */
-    boolean holdsUntilResumed(String rule) {
-        return (paused && PausedRules.holds(rule)) || isPaused(rule);
-    }
-
-    boolean isPaused(String rule) {
-        return pauses.rules().holds(model.firstNameOf(rule));
-    }
-
-    boolean mayBePaused(String rule) {
-        return PausedRules.mayBePaused(pauses, model, rule);
-    }
-
-    boolean hasPausedRules() {
-        return !pauses.rules().paused().isEmpty();
-    }
-
-    Duration pausedSince(String rule, Instant start) {
-        return pauses.rules().of(model.firstNameOf(rule)) instanceof RulePauses.Pause pause
-                ? pause.lengthSince(start)
-                : Duration.ZERO;
-    }
-
-    /** Returns the previous pauses. */
-    KnownPauses follow(KnownPauses next, ResumeRates shared) {
-        var before = pauses;
-        pauses = next;
-        rates = shared;
-        return before;
-    }
-
-    /** Whether a run that has been due since a time was held by a pause that has ended with a rate. */
-    boolean paces(String rule, Instant due) {
-        return pauses.rules().of(model.firstNameOf(rule)) instanceof RulePauses.Pause pause
-                && pause.rate() != null
-                && !due.isAfter(pause.last().at());
-    }
-
-    /** Returns whether that rate lets another run continue now, and counts it if so. */
-    boolean takeFromRate(String rule) {
-        var pause = pauses.rules().of(model.firstNameOf(rule));
-        return rates == null || pause == null || pause.rate() == null || rates.take(rule, pause.rate());
+    void observe(BiConsumer<RunPhase, Transition> by) {
+        observer = by;
     }
 
     /** Draws a number from 0 to 1. */

@@ -4,10 +4,12 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 import kontor.kernel.flow.FlowFigures;
+import kontor.kernel.flow.GateId;
 import kontor.kernel.flow.GateSignal;
 import kontor.kernel.flow.Gates;
 import kontor.kernel.guard.Guard;
@@ -21,6 +23,7 @@ import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.OperationRecord;
+import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.schedule.ScheduleChange;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
@@ -61,6 +64,10 @@ public final class ShardMachine {
     private final Passes passes;
     private final EachSteps each;
     private final PageVisits visits;
+    private final TurnOrder order;
+    private final LoadedRuns loadedRuns;
+    private final Dispatcher dispatcher;
+    private final WaitingRows rows;
     private final Runs runs;
     private final Inbox inbox;
     private final Ticks ticks;
@@ -137,14 +144,21 @@ public final class ShardMachine {
 
         each = new EachSteps(context, outbox, reads, settings.pageSize(), settings.pagesInFlight(), snapshot);
         visits = new PageVisits(context, outbox, reads, each);
-        runs = new Runs(context, timers, answers, turns, queue, reads, waiters, table, passes, batches, coordinator);
+        order = new TurnOrder(context, turns, queue, table, passes);
+        loadedRuns = new LoadedRuns(reads, waiters);
+        dispatcher = new Dispatcher(
+                context, timers, answers, turns, queue, order, reads, table, passes, coordinator, loadedRuns);
+        rows = new WaitingRows(outbox, pages, turns, table);
+        runs = new Runs(
+                context, turns, queue, reads, table, passes, batches, coordinator, loadedRuns, dispatcher, rows);
         inbox = new Inbox(context, waiters, pages, runs, participants, queue);
         ticks = new Ticks(context, inbox, snapshot);
-        completion = new RunCompletion(context, outbox, reads, pages, batches, runs, ticks, visits);
+        completion = new RunCompletion(context, outbox, reads, pages, rows, batches, runs, ticks, visits);
         attempts = new Attempts(context, outbox, reads, table, passes, each, runs, completion, coordinator, visits);
         unused = new UnusedBranches(context, outbox, notices, completion);
-        suspended = new SuspendedRuns(context, reads, table, passes, batches, each, runs, completion, unused);
-        held = new HeldRuns(outbox, visits, runs, completion, suspended);
+        suspended = new SuspendedRuns(
+                context, reads, table, passes, batches, each, order, dispatcher, runs, completion, unused);
+        held = new HeldRuns(context, outbox, visits, runs, completion, suspended);
         operations = new Operations(context, reads, batches, runs, completion, suspended);
         members = new BatchMembers(context, outbox, table, notices, batches, runs, suspended, operations, unused, held);
     }
@@ -195,6 +209,7 @@ public final class ShardMachine {
         snapshot.delayed().forEach(message -> outbox.recoverDelayed(message, out));
         outbox.resend(out);
         each.recover(snapshot.each(), Moment.of(now), out);
+        rows.recover(now, out);
         runs.pauseParents(now, out);
 
         snapshot.waiting().forEach(waiting -> recover(waiting, timeouts.get(waiting.run()), out));
@@ -211,7 +226,7 @@ public final class ShardMachine {
                         snapshot.active().stream().map(active -> ListedRun.of(active.run())),
                         snapshot.listed().stream())
                 .toList();
-        RecoveryOrder.visit(context.model(), all, run -> runs.isTurnTaken(run.rule(), run.subject()), run -> {
+        RecoveryOrder.visit(context.model(), all, run -> order.isTurnTaken(run.rule(), run.subject()), run -> {
             if (read.get(run.id()) instanceof ActiveRun active) {
                 context.clock().observe(active.message().accepted());
                 suspended.recover(active, now, out);
@@ -253,16 +268,16 @@ public final class ShardMachine {
 
     /** Holds the rules, timers and ticks: runs are accepted, and none begins an attempt. It may precede the recovery. */
     public void pause() {
-        context.setPaused(true);
+        context.pauses().setNodePaused(true);
     }
 
     boolean isPaused() {
-        return context.isPaused();
+        return context.pauses().isNodePaused();
     }
 
     /** Ends a pause. For timers and ticks it was like a time in which the shard was down. */
     void resume(Instant now, Out out) {
-        context.setPaused(false);
+        context.pauses().setNodePaused(false);
         timers.addDeferred();
         answers.addDeferred();
         ticks.recover(now, out);
@@ -272,21 +287,22 @@ public final class ShardMachine {
     /** Takes the pauses of single rules before the recovery. */
     @ApiStatus.Internal
     public void startWith(KnownPauses pauses, ResumeRates rates) {
-        context.follow(pauses, rates);
+        context.pauses().follow(pauses, rates);
     }
 
     /** Follows a change of those pauses. */
     void follow(KnownPauses known, ResumeRates rates, Instant now, Out out) {
-        var knownBefore = context.follow(known, rates);
-        if (knownBefore.isStale() && !known.isStale()) {
-            answers.addDeferred();
-        }
+        var knownBefore = context.pauses().follow(known, rates);
         var before = knownBefore.rules();
         var pauses = known.rules();
+        if ((knownBefore.isStale() && !known.isStale())
+                || !before.cancellations().equals(pauses.cancellations())) {
+            answers.addDeferred();
+        }
         if (!before.byRule().equals(pauses.byRule())) {
             pauses.paused().stream()
                     .filter(rule -> !before.paused().contains(rule))
-                    .forEach(rule -> runs.pause(rule, out));
+                    .forEach(runs::pause);
             runs.pauseParents(now, out);
             if (!pauses.paused().containsAll(before.paused())) {
                 answers.addDeferred();
@@ -368,7 +384,7 @@ public final class ShardMachine {
     private void beginDue(Instant now, Out out) {
         out.boundary();
         inbox.dispatchReleased(now, out);
-        runs.continueCommitted(out);
+        dispatcher.continueCommitted(out);
         passes.proceed(now, out);
         begin(timers, now, out);
         begin(answers, now, out);
@@ -379,7 +395,7 @@ public final class ShardMachine {
 
     private void begin(Backlog backlog, Instant now, Out out) {
         for (var due = backlog.next(this::load); due != null; due = backlog.next(this::load)) {
-            if (due.message() != null && context.isPaused()) {
+            if (due.message() != null && context.pauses().isNodePaused()) {
                 backlog.defer(due);
             } else if (due.message() instanceof Message message) {
                 if (backlog.isFlood()
@@ -425,7 +441,7 @@ public final class ShardMachine {
         }
         if (Batches.follows(active)) {
             // A recovery cannot see that without the run's steps.
-            runs.forget(run, out);
+            dispatcher.forget(run, out);
         }
         if (members.loaded(run, active, now, out) || held.loaded(run, active, Moment.of(now), out)) {
             visits.changed(run, out);
@@ -453,7 +469,7 @@ public final class ShardMachine {
             held.loaded(run, null, Moment.of(now), out);
             waiters.ended(run, out);
             if (runs.isQueued(run)) {
-                runs.forget(run, out);
+                dispatcher.forget(run, out);
             }
             endRead(run);
         }
@@ -493,7 +509,9 @@ public final class ShardMachine {
             case GateSignal.InBatch forRun -> notices.add(forRun, out);
             case GateSignal.Visit visit -> visits.arrived(visit, out);
             case GateSignal.Visited(var visit) -> visits.visited(visit, Moment.of(now), out);
-            case GateSignal.Yield(var run, var step) -> attempts.giveWay(run, step, now, out);
+            case GateSignal.Yield(var run, var step, var page)
+            when page != null -> each.waits(run, step, page, Moment.of(now), out);
+            case GateSignal.Yield(var run, var step, var _) -> attempts.giveWay(run, step, now, out);
         }
     }
 
@@ -510,7 +528,7 @@ public final class ShardMachine {
 
     /** Whether a run executes or is about to, or an entity is about to write for one. */
     boolean hasActiveRuns() {
-        return runs.executing() > 0 || reads.anyStarting() || participants.isApplying();
+        return loadedRuns.executing() > 0 || reads.anyStarting() || participants.isApplying();
     }
 
     /** Whether a run of the shard is in a transaction. */
@@ -541,7 +559,7 @@ public final class ShardMachine {
 
     /** How many runs are in memory. */
     public int liveRuns() {
-        return runs.size();
+        return loadedRuns.size();
     }
 
     /** How many envelopes wait for other shards. */
@@ -574,9 +592,20 @@ public final class ShardMachine {
         return table.figures();
     }
 
-    /** The gate at which one of the shard's runs waits. */
+    /** Where one of the shard's runs waits, and why. */
     public FlowFigures.Place placeOf(String run) {
-        return table.place(run);
+        return dispatcher.placeOf(run);
+    }
+
+    /** The same for the runs at a gate that the shard owns. */
+    @ApiStatus.Internal
+    public FlowFigures.Place placeAt(GateId gate) {
+        return new FlowFigures.Place(gate, gates.holdAt(gate));
+    }
+
+    /** Reports each transition of a run, with the phase before it; for tests. */
+    void observe(BiConsumer<RunPhase, Transition> observer) {
+        context.observe(observer);
     }
 
     /** Whether some work continues only with a {@link ShardCommand.Nudge}. */

@@ -9,6 +9,7 @@ import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
+import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
@@ -116,7 +117,8 @@ public record ShardSnapshot(
             Instant startedAt,
             @Nullable Instant wakeAt,
             boolean isCancelling,
-            @Nullable Instant lacksTurnSince) {
+            @Nullable Instant lacksTurnSince,
+            boolean hasNotBegun) {
         /** Drops the rest of a record, whose error alone may have kilobytes. */
         public static ListedRun of(RunRecord run) {
             return new ListedRun(
@@ -128,7 +130,8 @@ public record ShardSnapshot(
                     run.startedAt(),
                     run.timerAt(),
                     run.isCancelling(),
-                    run.lacksTurn() ? Objects.requireNonNullElse(run.wakeAt(), run.startedAt()) : null);
+                    run.lacksTurn() ? Objects.requireNonNullElse(run.wakeAt(), run.startedAt()) : null,
+                    run.queued() == PreviousAttempt.NONE);
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import kontor.kernel.flow.Pass;
 import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
@@ -14,13 +15,13 @@ import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.JointUndo;
+import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.Resumption;
+import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.Undo;
 import kontor.kernel.run.WaitKey;
-import kontor.kernel.shard.LoadedRun.Start;
-import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.ListedRun;
 
@@ -35,6 +36,8 @@ final class SuspendedRuns {
     private final Passes passes;
     private final Batches batches;
     private final EachSteps each;
+    private final TurnOrder order;
+    private final Dispatcher dispatcher;
     private final Runs runs;
     private final RunCompletion completion;
     private final UnusedBranches unused;
@@ -46,6 +49,8 @@ final class SuspendedRuns {
             Passes passes,
             Batches batches,
             EachSteps each,
+            TurnOrder order,
+            Dispatcher dispatcher,
             Runs runs,
             RunCompletion completion,
             UnusedBranches unused) {
@@ -56,6 +61,8 @@ final class SuspendedRuns {
         this.passes = passes;
         this.batches = batches;
         this.each = each;
+        this.order = order;
+        this.dispatcher = dispatcher;
         this.runs = runs;
         this.completion = completion;
     }
@@ -70,26 +77,24 @@ final class SuspendedRuns {
         if (Batches.follows(active)) {
             return;
         }
-        if (RunLifecycle.allows(run.state(), Input.RECOVER)) {
-            if (run.state() == RunState.RUNNING) {
-                resume(active, run, Start.INTERRUPTED, now, out);
-            } else {
-                retry(active, run.attempts(), now, out);
-            }
-        } else if (RunLifecycle.allows(run.state(), Input.TIMER)) {
-            if (run.state() == RunState.RETRYING) {
-                runs.restore(ListedRun.of(run), context.model().ruleOf(run));
-            }
+        if (run.state() == RunState.RUNNING) {
+            proceed(active, now, out);
+        } else if (Transition.UNBLOCK.appliesTo(run.phase())) {
+            retry(active, Transition.UNBLOCK, run.attempts(), now, out);
+        } else {
+            order.restore(ListedRun.of(run), context.model().ruleOf(run));
             Runs.timer(run, out);
         }
     }
 
     /** Recovers a run without reading it. */
     void recover(ListedRun run, Out out) {
-        runs.restore(run, context.model().rule(run.rule()));
+        order.restore(run, context.model().rule(run.rule()));
         // The run of a paused rule may have permits that others need, or a turn that it could give to a retry.
         if (run.isCancelling()
-                || (run.state() == RunState.RUNNING && context.isPaused(run.rule()) && runs.hasTurn(run.id()))) {
+                || (run.state() == RunState.RUNNING
+                        && context.pauses().isPaused(run.rule())
+                        && runs.hasTurn(run.id()))) {
             reads.answered(run.id());
         }
         if (run.wakeAt() != null) {
@@ -97,41 +102,52 @@ final class SuspendedRuns {
         }
     }
 
-    private static RunRecord starting(RunRecord run, int attempt) {
-        return run.starting(attempt, run.fingerprint());
+    /** Dispatches a run that is queued, or that was executing when its shard ended. */
+    private void proceed(ActiveRun active, Instant now, Out out) {
+        var run = active.run();
+        // A compensation continues as a further attempt.
+        var previous = run.previousAttempt().isClean() && Undo.isUnderWay(active.steps())
+                ? PreviousAttempt.FAILED
+                : run.previousAttempt();
+        resume(active, run, run.attempts(), previous, now, out);
     }
 
-    void resume(ActiveRun active, RunRecord run, Start start, Instant now, Out out) {
+    /** Queues a run for another attempt. */
+    void retry(ActiveRun active, Transition transition, int attempt, Instant now, Out out) {
+        var previous = active.run().previousAttempt();
+        resume(active, context.after(transition, active.run(), previous), attempt, previous, now, out);
+    }
+
+    private void resume(ActiveRun active, RunRecord run, int attempt, PreviousAttempt previous, Instant now, Out out) {
         if (context.model().ruleOf(run) == null) {
-            var stopped = run.in(RunLifecycle.next(run.state(), Input.BLOCK));
-            if (active.run().state() != RunState.BLOCKED) {
-                var error = Resumption.blocked(start == Start.INTERRUPTED, "the rule is gone", Resumption.notKept(run));
-                reads.changed(run.id());
-                out.event(new ShardEvent.Moved(stopped.withError(error)));
-                batches.tell(stopped.withError(error), active.steps(), now, out);
-            }
-            passes.left(stopped, Status.SUSPENDED, now, out);
-            runs.blocked(run.id());
-            runs.forget(run.id(), out);
+            block(active, run.atAttempt(attempt, null), previous, now, out);
             return;
         }
-        var entering = runs.marked(active.run(), run, now);
+        var entering = run.atAttempt(attempt, order.lacksTurnSince(active.run(), now));
+        // Without its time, the record of an earlier version would no longer say that the run is queued.
+        if (run.phase() == RunPhase.QUEUED) {
+            entering = entering.queuedAfter(previous);
+        }
         if (!entering.equals(active.run())) {
             out.event(new ShardEvent.Moved(entering));
         }
-        var loaded = new LoadedRun(entering, active.message(), active.steps(), start);
+        var loaded = new LoadedRun(entering, active.message(), active.steps(), previous);
         loaded.due = active.run().state().ended() ? now : dueOf(active);
-        runs.enter(loaded, now, out);
+        dispatcher.dispatch(loaded, now, out);
     }
 
-    /** Starts another attempt. */
-    void retry(ActiveRun active, int attempt, Instant now, Out out) {
-        resume(
-                active,
-                starting(active.run(), attempt),
-                active.run().wasInterrupted() ? Start.INTERRUPTED : Start.RETRY,
-                now,
-                out);
+    private void block(ActiveRun active, RunRecord run, PreviousAttempt previous, Instant now, Out out) {
+        var stopped = context.after(Transition.BLOCK, run);
+        if (active.run().state() != RunState.BLOCKED) {
+            var error = Resumption.blocked(
+                    previous == PreviousAttempt.INTERRUPTED, "the rule is gone", Resumption.notKept(run));
+            reads.changed(run.id());
+            out.event(new ShardEvent.Moved(stopped.withError(error)));
+            batches.tell(stopped.withError(error), active.steps(), now, out);
+        }
+        passes.left(stopped, Status.SUSPENDED, now, out);
+        runs.blocked(run.id());
+        dispatcher.forget(run.id(), out);
     }
 
     // --- waking
@@ -149,19 +165,29 @@ final class SuspendedRuns {
         if (Batches.follows(active) || passedGates(active, now, out)) {
             return;
         }
-        if (run.state() == RunState.RUNNING) {
-            // The answer is already recorded, so no later step can have been attempted, unless a compensation is
-            // continued.
-            var start = Undo.isUnderWay(active.steps()) ? Start.RETRY : Start.FIRST;
-            resume(active, starting(run, run.attempts()), runs.startOf(run.id(), start), now, out);
-        } else if (RunLifecycle.allows(run.state(), Input.TIMER)) {
-            if (run.wakeAt() == null || run.wakeAt().isAfter(now)) {
-                Runs.timer(run, out);
-            } else if (!waitsForPause(active, run.wakeAt(), now, out)) {
-                endPause(active, Moment.of(now), out);
+        switch (run.phase()) {
+            case QUEUED, EXECUTING -> proceed(active, now, out);
+            case SLEEPING, WAITING, RETRYING, AWAITING_PARENT, GATED -> wakeIfDue(active, now, out);
+            case BLOCKED -> {
+                if (!runs.isBlocked(run.id())) {
+                    retry(active, Transition.UNBLOCK, run.attempts(), now, out);
+                }
             }
-        } else if (RunLifecycle.allows(run.state(), Input.DEPLOY) && !runs.isBlocked(run.id())) {
-            retry(active, run.attempts(), now, out);
+            case COMPLETED, FAILED, REFUSED, CANCELLED -> {
+                // It was read for a caller, or by a timer that is outdated.
+            }
+        }
+    }
+
+    private void wakeIfDue(ActiveRun active, Instant now, Out out) {
+        var run = active.run();
+        if (run.wakeAt() != null && run.isCancelling() && run.state() == RunState.WAITING) {
+            // Its timer only served to have it read. It waits on, in order to finish its step.
+            out.event(new ShardEvent.Moved(run.until(RunState.WAITING, null)));
+        } else if (run.wakeAt() == null || run.wakeAt().isAfter(now)) {
+            Runs.timer(run, out);
+        } else if (!waitsForPause(active, run.wakeAt(), now, out)) {
+            endPause(active, Moment.of(now), out);
         }
     }
 
@@ -174,13 +200,13 @@ final class SuspendedRuns {
         var branching = active.steps().stream()
                 .filter(step -> step.outcome() == null && each.hasBranches(run.id(), step.index()))
                 .findFirst();
-        if (context.holds(run.rule())
-                && (context.isPaused() || run.state() == RunState.RETRYING || branching.isPresent())) {
+        if (context.pauses().holds(run.rule())
+                && (context.pauses().isNodePaused() || run.state() == RunState.RETRYING || branching.isPresent())) {
             reads.defer(run.id());
             return true;
         }
         var extended = branching
-                .map(step -> due.plus(context.pausedSince(run.rule(), step.startedAt())))
+                .map(step -> due.plus(context.pauses().pausedSince(run.rule(), step.startedAt())))
                 .orElse(due);
         if (extended.isAfter(now)) {
             out.effect(new Effect.Timer(
@@ -202,32 +228,43 @@ final class SuspendedRuns {
         var run = active.run();
         var pass = table.of(run.id());
         if (pass != null && pass.status() == Status.ADMITTED) {
-            if (runs.waitsForRate(run, pass, dueOf(active), now, out)
-                    || (!context.isPaused(run.rule()) && runs.waitsForMemory(run))) {
-                return true;
+            if (!dispatcher.keepsAdmitted(run, pass, dueOf(active), now, out)) {
+                admit(active, pass, now, out);
             }
-            resume(
-                    active,
-                    run.starting(run.attempts(), run.fingerprint()),
-                    Start.valueOf(pass.terms().start()),
-                    now,
-                    out);
             return true;
         }
         if (pass != null && pass.ends()) {
             // Its wait at the gate is over, and it ends without executing.
-            var running = run.starting(run.attempts(), run.fingerprint());
-            var loaded = new LoadedRun(running, active.message(), active.steps(), Start.FIRST);
+            var gated = atGate(run, pass);
+            var loaded = new LoadedRun(gated, active.message(), active.steps(), PreviousAttempt.NONE);
             var error = pass.end() instanceof Outcome.Refused refused ? refused : null;
             var value = pass.end() instanceof Outcome.Done(var done) ? done : null;
             if (pass.status() == Status.DROPPED) {
-                completion.end(loaded, Input.CANCEL, Debounces.DROPPED, value, Moment.of(now), out);
+                completion.end(loaded, Transition.CANCEL, Debounces.DROPPED, value, Moment.of(now), out);
             } else {
-                completion.end(loaded, error == null ? Input.COMPLETE : Input.FAIL, error, value, Moment.of(now), out);
+                completion.end(
+                        loaded,
+                        error == null ? Transition.COMPLETE : Transition.FAIL,
+                        error,
+                        value,
+                        Moment.of(now),
+                        out);
             }
             return true;
         }
         return false;
+    }
+
+    private void admit(ActiveRun active, Pass pass, Instant now, Out out) {
+        var gated = atGate(active.run(), pass);
+        var previous = gated.previousAttempt();
+        resume(active, context.after(Transition.ADMIT, gated, previous), gated.attempts(), previous, now, out);
+    }
+
+    /** Returns a run in the phase that its pass shows. Earlier versions stored that only in the pass. */
+    private static RunRecord atGate(RunRecord run, Pass pass) {
+        return run.in(RunState.WAITING)
+                .queuedAfter(PreviousAttempt.atGate(pass.terms().start(), run.queued()));
     }
 
     /** Reads an admitted run again, after an operation has consumed its read. */
@@ -241,7 +278,7 @@ final class SuspendedRuns {
     /** Continues a run that sleeps, waits or backs off, because its time has come or it was woken manually. */
     void endPause(ActiveRun active, Moment now, Out out) {
         if (active.run().state() == RunState.RETRYING) {
-            retry(active, active.run().attempts() + 1, now.clock(), out);
+            retry(active, Transition.WAKE, active.run().attempts() + 1, now.clock(), out);
         } else if (active.run().awaitsParent()) {
             completion.holdFurther(toEnd(active), now, out);
         } else if (!stopsBranches(active, now, out)) {
@@ -278,8 +315,15 @@ final class SuspendedRuns {
             }
         }
         // An earlier release has left the errors of failed attempts on a run that sleeps.
-        var woken = starting(run, run.attempts()).withError(null);
-        resume(new ActiveRun(run, active.message(), steps), woken, Start.FIRST, now.clock(), out);
+        var woken =
+                context.after(Transition.WAKE, run, PreviousAttempt.SUSPENDED).withError(null);
+        resume(
+                new ActiveRun(run, active.message(), steps),
+                woken,
+                run.attempts(),
+                PreviousAttempt.SUSPENDED,
+                now.clock(),
+                out);
     }
 
     /** Whether a cancelled run continues up to the {@code undo} of a step that may have had its effect. */
@@ -289,14 +333,10 @@ final class SuspendedRuns {
 
     private LoadedRun toEnd(ActiveRun active) {
         var pass = table.of(active.run().id());
-        var start = pass != null && (pass.status() == Status.QUEUED || pass.status() == Status.ADMITTED)
-                ? Start.valueOf(pass.terms().start())
-                : active.run().wasInterrupted() ? Start.INTERRUPTED : Start.RETRY;
-        return new LoadedRun(
-                active.run(),
-                active.message(),
-                active.steps(),
-                runs.startOf(active.run().id(), start));
+        var run = pass != null && (pass.status() == Status.QUEUED || pass.status() == Status.ADMITTED)
+                ? atGate(active.run(), pass)
+                : active.run();
+        return new LoadedRun(active.run(), active.message(), active.steps(), run.previousAttempt());
     }
 
     private void windDown(ActiveRun active, Moment now, Out out) {
@@ -305,14 +345,9 @@ final class SuspendedRuns {
         if (pass != null && pass.status() == Status.QUEUED && pass.terms().throttled()) {
             // It queues again, for its other gates only.
             passes.left(run, Status.RETRYING, now.clock(), out);
-            resume(
-                    active,
-                    starting(run, run.attempts()),
-                    Start.valueOf(pass.terms().start()),
-                    now.clock(),
-                    out);
+            admit(active, pass, now.clock(), out);
         } else if (run.state() == RunState.RETRYING) {
-            retry(active, run.attempts() + 1, now.clock(), out);
+            retry(active, Transition.WAKE, run.attempts() + 1, now.clock(), out);
         } else {
             reads.changed(run.id());
             out.event(new ShardEvent.Moved(run));

@@ -173,7 +173,7 @@ final class Ticks {
         var times = schedule.ticks.cron().text();
         if (schedule.last == null) {
             begin(schedule, now, out);
-        } else if (context.isPaused()) {
+        } else if (context.pauses().isNodePaused()) {
             return;
         } else if (schedule.stored == null || schedule.stored.equals(times)) {
             missed(schedule, now, out);
@@ -248,7 +248,7 @@ final class Ticks {
     /** Handles the timer of a rule's tick. */
     void due(String rule, Instant now, Out out) {
         var schedule = schedules.get(rule);
-        if (schedule == null || schedule.last == null || context.isPaused()) {
+        if (schedule == null || schedule.last == null || context.pauses().isNodePaused()) {
             return;
         }
         if (!schedule.paused) {
@@ -340,7 +340,7 @@ final class Ticks {
         var waiting = schedule.waiting;
         schedule.waiting = null;
         // If the run ends during recovery or a pause of the node, recover() finds the ticks that are due.
-        if (schedule.paused || !recovered || context.isPaused()) {
+        if (schedule.paused || !recovered || context.pauses().isNodePaused()) {
             return;
         }
         if (waiting != null) {

@@ -18,7 +18,7 @@ final class Turns {
     private static final int LANE_BYTES = 550;
 
     enum Stage {
-        /** It pauses before its next attempt, and a timer or a read will bring it back. */
+        /** It is out of memory for a while, and a timer or a read will bring it back. */
         KEPT,
         /** It waits for its turn in the store. */
         STORED,
@@ -30,6 +30,8 @@ final class Turns {
         READY,
         /** It has room, and is being read. */
         GRANTED,
+        /** It has its turn and room, and waits in memory until a transaction of an earlier attempt has been applied. */
+        BEHIND_COMMIT,
         EXECUTING;
 
         boolean isBeingRead() {
@@ -95,24 +97,24 @@ final class Turns {
     static final class Place {
         final String run;
         final Lane lane;
+        final Instant accepted;
         Stage stage = Stage.KEPT;
         Need need = Need.MEMORY;
         /** The heap that its message and steps take; zero if it has not been read yet. */
         long bytes;
 
         boolean isPastGates;
-        boolean isNew;
-        /** Since when it has been ready; the end of time once the rate of a resumption has let it pass. */
-        Instant due = Instant.MIN;
+        /** Since when it has been ready. */
+        Instant due;
 
-        /** When it began; the start of time for a retry that has gone ahead of held runs. */
-        Instant began = Instant.MIN;
+        /** Whether an operator has retried it during a pause. */
+        boolean isRetry;
         /** Whether it is known to have taken no step, so that it loses nothing with its turn. */
         boolean isUntouched;
-        /** How its previous attempt ended; null if its record says so. */
-        LoadedRun.@Nullable Start start;
 
-        private Place(String run, Lane lane) {
+        private Place(String run, Lane lane, Instant accepted) {
+            this.accepted = accepted;
+            this.due = accepted;
             this.run = run;
             this.lane = lane;
         }
@@ -159,9 +161,9 @@ final class Turns {
         return queued;
     }
 
-    Place join(String run, String rule, String subject, boolean takesTurns) {
+    Place join(String run, String rule, String subject, Instant accepted, boolean takesTurns) {
         var ofRule = rule(rule);
-        var place = new Place(run, ofRule.lanes.computeIfAbsent(subject, _ -> new Lane(ofRule, subject)));
+        var place = new Place(run, ofRule.lanes.computeIfAbsent(subject, _ -> new Lane(ofRule, subject)), accepted);
         places.put(run, place);
         place.lane.size++;
         if (takesTurns) {
@@ -213,7 +215,7 @@ final class Turns {
                 lane.waitingBytes += sign * place.bytes;
                 lane.rule.loaded.add(sign * place.bytes);
             }
-            case GRANTED, EXECUTING -> countActive(place, sign);
+            case GRANTED, BEHIND_COMMIT, EXECUTING -> countActive(place, sign);
         }
     }
 

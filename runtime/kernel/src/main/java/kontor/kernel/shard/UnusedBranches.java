@@ -9,6 +9,7 @@ import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.OperationRecord;
+import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
@@ -83,7 +84,7 @@ final class UnusedBranches {
                                 active.run().operated(relay.operation()),
                                 active.message(),
                                 active.steps(),
-                                LoadedRun.Start.RETRY),
+                                PreviousAttempt.FAILED),
                         now,
                         out);
     }

@@ -9,9 +9,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Model;
+import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
@@ -43,7 +45,12 @@ final class ShardFixture {
     }
 
     ShardFixture(Settings settings, Model model, ShardSnapshot snapshot) {
+        this(settings, model, snapshot, _ -> {});
+    }
+
+    ShardFixture(Settings settings, Model model, ShardSnapshot snapshot, Consumer<ShardMachine> beforeRecovery) {
         machine = new ShardMachine(settings, model, snapshot, () -> 0);
+        beforeRecovery.accept(machine);
         snapshot.active().forEach(this::keep);
         machine.recover(snapshot, now, last);
         fold(last);
@@ -110,8 +117,8 @@ final class ShardFixture {
                                             1));
                             runs.computeIfPresent(
                                     run,
-                                    (_, was) -> was.state() == RunState.WAITING
-                                            ? was.with(RunState.RUNNING, null, null, null, null)
+                                    (_, was) -> Transition.ANSWER.appliesTo(was.phase())
+                                            ? Transition.ANSWER.apply(was, PreviousAttempt.SUSPENDED)
                                             : was);
                         });
             default -> {

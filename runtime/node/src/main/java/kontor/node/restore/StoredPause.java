@@ -132,7 +132,7 @@ public final class StoredPause implements NodePause, AutoCloseable {
         }
         if (follower != null) {
             // After the lease, each node has read the change or holds its runs. A late resumption does no harm.
-            awaitOtherNodes((changed.paused().isEmpty() ? POLL : LEASE).plus(MARGIN));
+            awaitOtherNodes((changed.holdsAny() ? LEASE : POLL).plus(MARGIN));
         }
         return changed;
     }

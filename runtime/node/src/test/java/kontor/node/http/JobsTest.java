@@ -142,6 +142,41 @@ class JobsTest {
         }
     }
 
+    public static final class Sellers implements Business {
+        final Rule pay = on($.Customer.signup, _ -> {
+                    step("pay", _ -> {});
+                    sleep(days(1));
+                })
+                .exclusive();
+    }
+
+    @Test
+    void aRunSaysWhyItIsQueuedAndAJobCancelsItsQueueWithoutStartingAnyRun(@TempDir Path folder) {
+        try (var node = TestNode.start(folder, Map.of(), Sellers.class)) {
+            var client = new Client(node.url());
+            var signup = """
+                    {"type":"Customer.signup","data":{"id":"ada","email":"a@example.com","name":"Ada","company":"c"}}""";
+            IntStream.range(0, 21).forEach(_ -> client.post("/events", signup));
+            awaitRuns(client, "sleeping", 1);
+            var last = "/runs/" + runs(client, "state=waiting").at("/0/id").asText();
+            var queued = client.get(last).json();
+            assertThat(queued.path("phase").asText()).isEqualTo("gated");
+            assertThat(queued.at("/hold/reason").asText()).isEqualTo("gate");
+            assertThat(queued.at("/hold/behind"))
+                    .isEqualTo(runs(client, "state=sleeping").at("/0/id"));
+
+            await(client, start(client, "operation=cancel&rule=Sellers.pay"), job -> job.hasNonNull("endedAt"));
+
+            assertThat(runs(client, "state=cancelled").findValuesAsText("id"))
+                    .hasSize(21)
+                    .filteredOn(run ->
+                            !client.get("/runs/" + run).json().path("steps").isEmpty())
+                    .hasSize(1);
+            client.post("/events", signup);
+            awaitRuns(client, "sleeping", 1);
+        }
+    }
+
     static final class Later {
         public static final class Outage implements Business {
             @Was("sync")

@@ -12,7 +12,9 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
+import kontor.kernel.run.EarlierNodes;
 import kontor.kernel.run.OperationRecord;
+import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
@@ -84,17 +86,19 @@ final class PackedBodies {
         out.time(run.startedAt()).optionalTime(run.endedAt()).optionalTime(run.wakeAt());
         out.text(json(run.error(), Outcome.class)).text(run.result() == null ? null : Json.text(run.result()));
         var operations = run.operations().isEmpty() ? null : run.operations().toArray(OperationRecord[]::new);
-        var release = run.release();
+        var release = EarlierNodes.shared(run).release();
         var isPlain = release.equals(RunRelease.of(release.id()));
         out.text(json(operations, OperationRecord[].class)).flag(isPlain);
-        return stored(out.text(isPlain ? release.id() : json(release, RunRelease.class)));
+        out.text(isPlain ? release.id() : json(release, RunRelease.class));
+        // It comes last, where earlier versions stop reading.
+        return stored(run.queued() == null ? out : out.text(run.queued().name()));
     }
 
     /** Reads a run. The next column has the result of a run in JSON, which does not tell a missing result from a null one. */
     static RunRecord run(ResultSet row, int column) throws SQLException {
         var stored = row.getBytes(column);
         if (!isJson(stored)) {
-            return run(opened(stored));
+            return EarlierNodes.own(run(opened(stored)));
         }
         var run = fromJson(stored, RunRecord.class);
         var result = row.getString(column + 1);
@@ -130,7 +134,8 @@ final class PackedBodies {
                 (Outcome.Refused) optional(in, Outcome.class),
                 result(in.optionalText()),
                 List.of(Objects.requireNonNullElse(optional(in, OperationRecord[].class), new OperationRecord[0])),
-                in.flag() ? RunRelease.of(in.text()) : parsed(in.text(), RunRelease.class));
+                in.flag() ? RunRelease.of(in.text()) : parsed(in.text(), RunRelease.class),
+                in.hasMore() ? PreviousAttempt.valueOf(in.text()) : null);
     }
 
     private static @Nullable JsonNode result(@Nullable String json) {

@@ -75,6 +75,7 @@ final class ReleasedFormatTest {
     @Test
     void aNewComponentOfAPackedRecordNeedsANewFormat() {
         assertThat(Message.class.getRecordComponents()).hasSize(11);
-        assertThat(RunRecord.class.getRecordComponents()).hasSize(18);
+        // The last one may be missing, and a node that does not know it drops it safely: see EarlierNodes.
+        assertThat(RunRecord.class.getRecordComponents()).hasSize(19);
     }
 }

@@ -12,6 +12,8 @@ import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.Counted;
 import kontor.kernel.port.Store.RunBrief;
 import kontor.kernel.run.OperationRecord;
+import kontor.kernel.run.PreviousAttempt;
+import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
@@ -60,6 +62,33 @@ public interface OperationContract extends StoreUnderTest {
                 new ShardEvent.Cancelling("r-nobody", cancelled));
         assertThat(stored("r-open")).isEqualTo(open.operated(cancelled));
         assertThat(stored("r-over")).isEqualTo(over);
+    }
+
+    @Test
+    default void aCancelledRunThatWaitsWithoutATimeoutIsFoundByARecovery() {
+        var waiting = started(1, "r-1").in(RunState.WAITING);
+        record(3, 2, new ShardEvent.Moved(waiting));
+        record(3, 3, new ShardEvent.Cancelling("r-1", new OperationRecord(Operation.CANCEL, "ada", at(3))));
+
+        assertThat(got(store().shard(3, at(4))).active())
+                .singleElement()
+                .matches(active -> active.run().isCancelling());
+    }
+
+    @Test
+    default void aQueuedRunKeepsItsPhaseAndItsReleaseUntilItStarts() {
+        var run = started(1, "r-1");
+        long sequence = 1;
+        for (var previous : PreviousAttempt.values()) {
+            var release = previous.isClean() ? run.release() : run.release().staying("a step is missing");
+            var queued = run.queuedAfter(previous).following(release, run.fingerprint());
+            record(3, ++sequence, new ShardEvent.Moved(queued));
+            assertThat(stored("r-1")).isEqualTo(queued);
+            assertThat(got(store().runs(RunState.RUNNING, null, 10, null)).items())
+                    .containsExactly(queued);
+        }
+        record(3, ++sequence, new ShardEvent.Moved(run));
+        assertThat(stored("r-1").phase()).isEqualTo(RunPhase.EXECUTING);
     }
 
     @Test

@@ -10,10 +10,12 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.SameContent;
+import kontor.kernel.message.Wire;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunSelection;
 import kontor.kernel.schedule.ScheduleChange;
 import kontor.kernel.shard.Effect.Result;
 import kontor.kernel.shard.ShardCommand;
@@ -238,6 +240,13 @@ public final class VirtualNode {
             context.pauses =
                     context.pauses.after(context.model.firstNameOf(rule), new ScheduleChange(next, null, now()), rate);
         }
+        shards.forEach(shard -> shard.tell(new ShardCommand.Nudge()));
+    }
+
+    /** Holds the runs of a job that cancels them; with null, the job has ended. */
+    @ApiStatus.Internal
+    public void setCancelling(String job, @Nullable RunSelection selection) {
+        context.pauses = context.pauses.cancelling(job, selection == null ? null : Wire.tree(selection));
         shards.forEach(shard -> shard.tell(new ShardCommand.Nudge()));
     }
 

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import kontor.ingress.bodies.Schema;
-import kontor.kernel.job.RunSelection;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.Page;
@@ -14,6 +13,7 @@ import kontor.kernel.purge.RowPurge;
 import kontor.kernel.purge.UnfinishedRuns;
 import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunSelection;
 import kontor.kernel.run.RunState;
 import org.jspecify.annotations.Nullable;
 

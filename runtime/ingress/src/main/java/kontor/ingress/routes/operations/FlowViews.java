@@ -4,11 +4,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
+import kontor.ingress.bodies.Omitted;
 import kontor.ingress.bodies.Schema;
 import kontor.ingress.routes.RoleFilter;
 import kontor.kernel.flow.FlowControl;
 import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.flow.GateId;
+import kontor.kernel.flow.Hold;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,22 @@ final class FlowViews {
     record QueuedAt(String option, @Nullable String key) {
         QueuedAt withoutKey() {
             return new QueuedAt(option, null);
+        }
+    }
+
+    @Schema(name = "Hold", value = "Why a run that is ready does not execute")
+    record HoldView(
+            Hold.Reason reason,
+            String description,
+
+            @Schema("The run that has the turn or a permit which this one needs") @Omitted @Nullable
+            String behind,
+
+            @Schema("The job that is about to cancel the run") @Omitted @Nullable
+            String job) {
+        static HoldView of(Hold hold, Predicate<String> isVisible) {
+            var behind = hold.behind() != null && isVisible.test(hold.behind()) ? hold.behind() : null;
+            return new HoldView(hold.reason(), hold.reason().description(), behind, hold.job());
         }
     }
 

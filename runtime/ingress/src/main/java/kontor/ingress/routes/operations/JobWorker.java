@@ -43,6 +43,7 @@ public final class JobWorker implements AutoCloseable {
     private final PurgeHost purges;
     private final Queries store;
     private final RunBranches branches;
+    private final CancellationHolds holds;
     private final InstantSource clock;
     private final String timeline;
     private final boolean clustered;
@@ -56,6 +57,7 @@ public final class JobWorker implements AutoCloseable {
         this.store = purges.store();
         var timeline = purges.model().deployment().timeline();
         this.branches = new RunBranches(store, gateway);
+        this.holds = new CancellationHolds(gateway);
         this.clock = clock;
         this.timeline = timeline.marked(Integer.toString(timeline.moves()));
         this.clustered = clustered;
@@ -82,6 +84,7 @@ public final class JobWorker implements AutoCloseable {
     private boolean adopt() {
         try {
             book.store().jobs().stream().filter(this::isAvailable).forEach(job -> begin(job.id()));
+            holds.lift(book.store()::jobs);
             return true;
         } catch (RuntimeException e) {
             LOG.debug("the jobs cannot be read; retrying", e);
@@ -130,6 +133,10 @@ public final class JobWorker implements AutoCloseable {
 
     private void work(String id) {
         var job = book.change(id, this::claimed);
+        if (continuesHere(job)) {
+            holds.place(job);
+            job = book.change(id, this::claimed);
+        }
         var unfinished = new UnfinishedRuns(purges.store(), purges::now);
         while (continuesHere(job)) {
             long began = System.nanoTime();
@@ -142,6 +149,7 @@ public final class JobWorker implements AutoCloseable {
                 job = book.require(id);
             }
         }
+        holds.lift(book.store()::jobs);
     }
 
     private RunJob claimed(RunJob job) {

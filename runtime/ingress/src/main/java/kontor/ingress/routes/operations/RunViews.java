@@ -19,6 +19,7 @@ import kontor.kernel.message.TraceContext;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.RunWithSteps;
 import kontor.kernel.run.Cancellations;
+import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepArguments;
@@ -44,6 +45,10 @@ final class RunViews {
             String id,
             String rule,
             RunState state,
+
+            @Schema("What the run is doing; it tells a queued run from one that executes")
+            RunPhase phase,
+
             String event,
             String type,
             @Nullable String subject,
@@ -81,7 +86,8 @@ final class RunViews {
 
             @Omitted @Nullable Each each,
             @Omitted RunBranches.@Nullable Progress branches,
-            @Omitted FlowViews.@Nullable QueuedAt queuedAt) {}
+            @Omitted FlowViews.@Nullable QueuedAt queuedAt,
+            @Omitted FlowViews.@Nullable HoldView hold) {}
 
     @Schema(name = "Step")
     record Step(
@@ -115,7 +121,11 @@ final class RunViews {
     record Each(String noun, long completed, long failed) {}
 
     /** The things that an open run waits for. */
-    record Waits(@Nullable Each each, RunBranches.@Nullable Progress branches, FlowViews.@Nullable QueuedAt queuedAt) {}
+    record Waits(
+            @Nullable Each each,
+            RunBranches.@Nullable Progress branches,
+            FlowViews.@Nullable QueuedAt queuedAt,
+            FlowViews.@Nullable HoldView hold) {}
 
     RunViews(RoleFilter filter) {
         this.filter = filter;
@@ -149,7 +159,8 @@ final class RunViews {
                 waits.branches(),
                 reads || waits.queuedAt() == null
                         ? waits.queuedAt()
-                        : waits.queuedAt().withoutKey());
+                        : waits.queuedAt().withoutKey(),
+                waits.hold());
         return run(run, found.steps(), details);
     }
 
@@ -179,6 +190,7 @@ final class RunViews {
                 run.id(),
                 run.rule(),
                 run.state(),
+                run.phase(),
                 run.message(),
                 run.type(),
                 missing == null ? run.subject() : null,

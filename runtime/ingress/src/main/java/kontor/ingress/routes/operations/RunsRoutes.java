@@ -14,7 +14,7 @@ import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.RoleFilter;
 import kontor.kernel.access.Permission;
-import kontor.kernel.job.RunSelection;
+import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.Futures;
@@ -23,7 +23,9 @@ import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.Counted;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.RunWithSteps;
+import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunSelection;
 import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -238,24 +240,34 @@ public final class RunsRoutes {
         var message = Futures.await(
                 context.store().message(found.run().source(), found.run().message()));
         var retained = message.map(LoggedMessage::message).orElse(null);
-        var view = new RunViews(filter).whole(found, retained, waits(found));
+        var view = new RunViews(filter).whole(found, retained, waits(found, filter));
         return Reply.json(200, new HiddenTokens(context, call).inView(found, view));
     }
 
-    private RunViews.Waits waits(RunWithSteps found) {
+    private RunViews.Waits waits(RunWithSteps found, RoleFilter filter) {
         var run = found.run();
         var each = run.state().ended()
                 ? null
                 : Futures.await(context.store().openEach(run.id())).orElse(null);
-        var gate = run.state() == RunState.WAITING && run.wakeAt() == null
+        // An earlier version has stored a run at a gate like any other that waits.
+        var place = run.phase() == RunPhase.QUEUED || (run.state() == RunState.WAITING && run.wakeAt() == null)
                 ? Futures.await(context.gateway().placeOf(run.shard(), run.id()))
-                        .gate()
-                : null;
+                : new FlowFigures.Place(null);
+        var gate = place.gate();
         return new RunViews.Waits(
                 each == null || each.noun().isEmpty()
                         ? null
                         : new RunViews.Each(each.noun(), each.completed(), each.failed()),
                 each == null || each.branches() == null ? null : branches.progress(found, each),
-                gate == null ? null : FlowViews.queuedAt(context.model(), run.rule(), gate));
+                gate == null ? null : FlowViews.queuedAt(context.model(), run.rule(), gate),
+                place.hold() == null ? null : FlowViews.HoldView.of(place.hold(), other -> sees(filter, other)));
+    }
+
+    // A shared limit may be taken by a run of another business.
+    private boolean sees(RoleFilter filter, String run) {
+        return filter.seesAllRules()
+                || Futures.await(context.store().run(run))
+                        .filter(found -> filter.seesRule(found.run().rule()))
+                        .isPresent();
     }
 }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import kontor.kernel.backend.Recovery;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
+import kontor.kernel.run.EarlierNodes;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ public record StoredRun(RunRecord run, long position, int n, String type) {
     static final String BY_IDS = COLUMNS + " WHERE id IN ? AND step = " + ShardTables.RUN_ROW;
 
     public static StoredRun of(Row row) {
-        var run = Wire.read(ShardTables.bytes(row, "body"), RunRecord.class);
+        var run = EarlierNodes.own(Wire.read(ShardTables.bytes(row, "body"), RunRecord.class));
         var result = row.getByteBuffer("result") == null ? null : Json.parseOwn(ShardTables.bytes(row, "result"));
         return new StoredRun(
                 run.with(run.state(), run.endedAt(), run.wakeAt(), run.error(), result),
@@ -36,7 +37,9 @@ public record StoredRun(RunRecord run, long position, int n, String type) {
 
     /** Encodes a run without its result. The result has its own column, because JSON null differs from no result. */
     static byte[] body(RunRecord run) {
-        return Wire.write(run.with(run.state(), run.endedAt(), run.wakeAt(), run.error(), null), RunRecord.class);
+        return Wire.write(
+                EarlierNodes.shared(run).with(run.state(), run.endedAt(), run.wakeAt(), run.error(), null),
+                RunRecord.class);
     }
 
     /** Returns when a suspended run is due, or null if it is not suspended or has no wake-up time. */

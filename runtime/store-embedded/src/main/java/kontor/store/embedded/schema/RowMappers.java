@@ -9,6 +9,7 @@ import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Message;
+import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.store.packed.Deflation;
@@ -26,9 +27,9 @@ public final class RowMappers {
     public static final String RUN =
             "r.id, r.shard, r.rule, m.source, m.id, m.type, m.subject, r.origin, r.row, r.state,"
                     + " r.attempts, r.fingerprint, r.started, r.ended, r.wake, r.error, r.operations, r.follows, "
-                    + RESULT;
+                    + RESULT + ", r.queued";
     /** The number of columns in {@link #RUN}. */
-    public static final int RUN_COLUMNS = 20;
+    public static final int RUN_COLUMNS = 21;
     /** The columns of {@link #step}. */
     public static final String STEP = "step, kind, target, hash, request, outcome, started, ended, attempts";
     /** The columns of {@link #event}. */
@@ -87,7 +88,8 @@ public final class RowMappers {
                 JsonColumns.refused(row.getString(from + 15)),
                 PackedColumns.result(row, from + 18),
                 JsonColumns.operations(row.getString(from + 16)),
-                JsonColumns.release(row.getString(from + 17)));
+                JsonColumns.release(row.getString(from + 17)),
+                row.getString(from + 20) instanceof String name ? PreviousAttempt.valueOf(name) : null);
     }
 
     public static RunState state(String word) {

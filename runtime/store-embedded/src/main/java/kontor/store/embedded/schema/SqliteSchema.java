@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 public final class SqliteSchema {
     private static final Logger LOG = LoggerFactory.getLogger(SqliteSchema.class);
     /** The version of the tables' format. A store in a newer format is not opened. */
-    static final int FORMAT = 9;
+    static final int FORMAT = 10;
     /** The entry of a copy that says when it was made. */
     public static final String COPIED = "copied";
     /** How many positions one row of {@code k_block} covers. */
@@ -131,6 +131,7 @@ public final class SqliteSchema {
             since7(db);
             since8(db);
             since9(db);
+            since10(db);
             putMeta(db, "format", Integer.toString(FORMAT));
             putMeta(db, "shards", Integer.toString(shards));
             return;
@@ -163,6 +164,7 @@ public final class SqliteSchema {
             since7(db);
             since8(db);
             since9(db);
+            since10(db);
             putMeta(db, "format", Integer.toString(FORMAT));
         }
     }
@@ -233,6 +235,11 @@ public final class SqliteSchema {
             }
             db.exec("CREATE INDEX IF NOT EXISTS " + indexes.get(i));
         }
+    }
+
+    /** Format 10 adds what tells a queued run from one that executes. Statements in an older log still apply. */
+    private static void since10(SqlConnection db) throws SQLException {
+        addColumn(db, "k_run", "queued", "TEXT");
     }
 
     // For an IN with more than two values, SQLite would build a table at each write of a row.

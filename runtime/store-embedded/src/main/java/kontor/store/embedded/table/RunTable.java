@@ -124,8 +124,8 @@ public final class RunTable {
             throws SQLException {
         db.update(
                 "INSERT INTO k_run(run, id, shard, rule, message, origin, row, state, attempts, fingerprint, started, ended,"
-                        + " wake, error, result, operations, follows, steps)"
-                        + " VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                        + " wake, error, result, operations, follows, queued, steps)"
+                        + " VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 known.row(),
                 run.id(),
                 run.shard(),
@@ -143,6 +143,7 @@ public final class RunTable {
                 result,
                 JsonColumns.operations(run.operations()),
                 JsonColumns.release(run.release()),
+                queued(run),
                 steps);
         remember(known, run, steps != null);
         count(run.rule(), null, run.state());
@@ -152,7 +153,7 @@ public final class RunTable {
     void update(Known cached, RunRecord run, @Nullable Object result, byte @Nullable [] steps) throws SQLException {
         db.update(
                 "UPDATE k_run SET state = ?, attempts = ?, fingerprint = ?, ended = ?, wake = ?, error = ?, result = ?,"
-                        + " operations = ?, follows = ?, steps = coalesce(?, steps) WHERE run = ?",
+                        + " operations = ?, follows = ?, queued = ?, steps = coalesce(?, steps) WHERE run = ?",
                 run.state().word(),
                 run.attempts(),
                 PackedColumns.hash(run.fingerprint()),
@@ -162,10 +163,15 @@ public final class RunTable {
                 result,
                 JsonColumns.operations(run.operations()),
                 JsonColumns.release(run.release()),
+                queued(run),
                 steps,
                 cached.row());
         remember(cached, run, steps != null);
         count(cached.rule(), cached.state(), run.state());
+    }
+
+    private static @Nullable String queued(RunRecord run) {
+        return run.queued() == null ? null : run.queued().name();
     }
 
     private void remember(Known known, RunRecord run, boolean withSteps) {

@@ -1,4 +1,4 @@
-package kontor.kernel.job;
+package kontor.kernel.run;
 
 import java.time.Instant;
 import java.util.EnumSet;
@@ -10,8 +10,6 @@ import java.util.stream.Stream;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.Page;
-import kontor.kernel.run.RunRecord;
-import kontor.kernel.run.RunState;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +98,19 @@ public record RunSelection(
 
     private boolean wasNamed(@Nullable String name) {
         return formerNames != null && formerNames.contains(name);
+    }
+
+    /** Returns a copy without the runs that started at a time or later. */
+    public RunSelection before(Instant time) {
+        return new RunSelection(
+                state,
+                rule,
+                release,
+                subject,
+                error,
+                since,
+                until != null && until.isBefore(time) ? until : time,
+                formerNames);
     }
 
     public RunSelection withSubjectHidden() {

@@ -1,0 +1,4 @@
+@Vocabulary
+package tills.words;
+
+import kontor.sdk.Vocabulary;

@@ -1,0 +1,288 @@
+package kontor.kernel.shard;
+
+import java.time.Instant;
+import kontor.kernel.flow.FlowFigures;
+import kontor.kernel.flow.Hold;
+import kontor.kernel.flow.Hold.Reason;
+import kontor.kernel.flow.Pass;
+import kontor.kernel.flow.Pass.Status;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.run.PreviousAttempt;
+import kontor.kernel.run.RunPhase;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.shard.Turns.Need;
+import kontor.kernel.shard.Turns.Place;
+import kontor.kernel.shard.Turns.Stage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts a run that is ready, or names what holds it. No other code starts a run. One that is held is stored as queued, so a recovery takes
+ * only those for interrupted that were executing.
+ */
+final class Dispatcher {
+    private final ShardContext context;
+    private final Backlog timers;
+    private final Backlog answers;
+    private final Turns turns;
+    private final RunQueue queue;
+    private final TurnOrder order;
+    private final PendingReads reads;
+    private final PassTable table;
+    private final Passes passes;
+    private final Coordinator coordinator;
+    private final LoadedRuns loadedRuns;
+
+    Dispatcher(
+            ShardContext context,
+            Backlog timers,
+            Backlog answers,
+            Turns turns,
+            RunQueue queue,
+            TurnOrder order,
+            PendingReads reads,
+            PassTable table,
+            Passes passes,
+            Coordinator coordinator,
+            LoadedRuns loadedRuns) {
+        this.context = context;
+        this.timers = timers;
+        this.answers = answers;
+        this.turns = turns;
+        this.queue = queue;
+        this.order = order;
+        this.reads = reads;
+        this.table = table;
+        this.passes = passes;
+        this.coordinator = coordinator;
+        this.loadedRuns = loadedRuns;
+    }
+
+    // --- holds
+
+    /**
+     * Returns what holds a run that is past its gates; null if it may start.
+     *
+     * @param hasRoom whether its memory has been set aside already
+     */
+    private @Nullable Hold holdOf(Place place, boolean hasRoom) {
+        if (context.pauses().reasonFor(place.lane.rule.name) instanceof Reason pause) {
+            return Hold.by(pause);
+        }
+        if (context.pauses().cancellationOf(place.run) instanceof Hold cancellation) {
+            return cancellation;
+        }
+        if (queue.awaitsRate(place)) {
+            return Hold.by(Reason.RATE);
+        }
+        if (!place.hasTurn()) {
+            return new Hold(Reason.TURN, place.lane.order.getFirst().run, null);
+        }
+        if (!hasRoom && queue.lackOf(place) instanceof Reason lack) {
+            return Hold.by(lack);
+        }
+        return coordinator.holds(place.run) ? Hold.by(Reason.TRANSACTION) : null;
+    }
+
+    /** Says where a run waits and why. It has no hold if it executes, or is about to. */
+    FlowFigures.Place placeOf(String run) {
+        var pass = table.of(run);
+        if (pass != null && (pass.status() == Status.QUEUED || pass.status() == Status.SUPERSEDED)) {
+            return new FlowFigures.Place(pass.route().get(pass.held()).gate(), Hold.by(Reason.GATE));
+        }
+        if (turns.find(run) instanceof Place place) {
+            return new FlowFigures.Place(
+                    null, place.stage == Stage.EXECUTING ? null : holdOf(place, place.stage != Stage.READY));
+        }
+        var pause = pass == null ? null : context.pauses().reasonFor(pass.rule());
+        return new FlowFigures.Place(null, pause == null ? context.pauses().cancellationOf(run) : Hold.by(pause));
+    }
+
+    // --- dispatching
+
+    /** Takes a run through its gates, and starts it or queues it. */
+    void dispatch(LoadedRun loaded, Instant now, Out out) {
+        var run = loaded.run;
+        reads.changed(run.id());
+        var rule = context.model().ruleOf(run);
+        var known = turns.find(run.id());
+        var hasPass = table.has(run.id());
+        // A run that kept its turn before its rule had gates passes none: runs with permits may be waiting for it.
+        var gated = (hasPass || (passes.controls(run, rule) && (known == null || !known.isPastGates)))
+                && !EachPage.isBranch(loaded.message);
+        var takesTurns = order.takesTurns(run);
+        var waitsForGates =
+                gated && !hasPass && takesTurns && (known == null ? order.anyBeforeGates(run) : !known.hasTurn());
+        var isNew = loaded.previous == PreviousAttempt.NONE && !hasPass;
+        if (gated && !waitsForGates && !passes.admits(loaded, isNew, lacksMemory(run), now, out)) {
+            leaveAtGate(loaded, out);
+            passes.queued(loaded, now, out);
+            return;
+        }
+        var place = order.placeOf(run);
+        if (known != null && !takesTurns) {
+            handOn(place, out);
+        }
+        seat(loaded, place, rule, waitsForGates, out);
+    }
+
+    /** Leaves a run in the store until its pass has it read. */
+    void leaveAtGate(LoadedRun loaded, Out out) {
+        forget(loaded.run.id(), out);
+        loadedRuns.moved(loaded, context.after(Transition.ENTER_GATE, loaded.run, loaded.soFar()), null, out);
+    }
+
+    /** Returns whether a run that has passed its gates stays in the store, with its permits unused. */
+    boolean keepsAdmitted(RunRecord run, Pass pass, Instant due, Instant now, Out out) {
+        if (context.pauses().setsAside(run)) {
+            forget(run.id(), out);
+            passes.setAside(pass, now, out);
+            return true;
+        }
+        if (context.pauses().awaitsRate(run.id(), run.rule(), due)) {
+            passes.returnLimits(pass, now, out);
+        } else if (context.pauses().isPaused(run.rule()) || !lacksMemory(run)) {
+            return false;
+        }
+        queue.store(order.placeOf(run));
+        return true;
+    }
+
+    // A throttled run starts as soon as it has used its permit, so it waits for memory before that.
+    private boolean lacksMemory(RunRecord run) {
+        return !queue.hasMemory(run.rule())
+                && isThrottled(context.model().rule(run.rule()))
+                && !(turns.find(run.id()) instanceof Place place && place.stage == Stage.GRANTED);
+    }
+
+    private static boolean isThrottled(@Nullable RuleModel rule) {
+        return rule != null && rule.flow().limits().stream().anyMatch(limit -> limit.period() != null);
+    }
+
+    private void seat(LoadedRun loaded, Place place, @Nullable RuleModel rule, boolean waitsForGates, Out out) {
+        var before = place.stage;
+        queue.move(place, Stage.KEPT);
+        place.need = need(loaded, rule, before.isQueued() && place.need == Need.MEMORY_AND_PACE);
+        place.bytes = loaded.bytes();
+        place.isUntouched = loaded.isUntouched();
+        place.isPastGates |= table.has(place.run);
+        place.due = place.due.isAfter(loaded.due) ? place.due : loaded.due;
+        boolean mayStayLoaded = !place.hasTurn()
+                && !waitsForGates
+                && (before == Stage.AHEAD || place.lane.queued == 0)
+                && queue.mayWaitInMemory(place.lane, place.bytes);
+        decide(loaded, place, before == Stage.GRANTED, mayStayLoaded, out);
+    }
+
+    private Need need(LoadedRun loaded, @Nullable RuleModel rule, boolean wasPaced) {
+        var isLimited = rule != null
+                && table.has(loaded.run.id())
+                && !rule.flow().limits().isEmpty();
+        if (isLimited && isThrottled(rule)) {
+            return Need.NOTHING;
+        }
+        if (loaded.message.replyTo() != null) {
+            var cause = loaded.message.cause();
+            return cause != null && loaded.run.rule().equals(cause.rule()) ? Need.NOTHING : Need.MEMORY_TO_ANSWER;
+        }
+        var isWoken = timers.hasBegun(loaded.run.id()) || answers.hasBegun(loaded.run.id());
+        return !isLimited && (wasPaced || isWoken || queue.isOfFlood(loaded.message))
+                ? Need.MEMORY_AND_PACE
+                : Need.MEMORY;
+    }
+
+    private void decide(LoadedRun loaded, Place place, boolean hasRoom, boolean mayStayLoaded, Out out) {
+        if (context.pauses().setsAside(loaded.run)) {
+            storeAsQueued(loaded, Reason.CANCELLATION, out);
+            loadedRuns.remove(place.run);
+            queue.move(place, Stage.KEPT);
+            reads.defer(place.run);
+            return;
+        }
+        var hold = holdOf(place, hasRoom);
+        if (hold == null) {
+            start(loaded, place, out);
+            return;
+        }
+        storeAsQueued(loaded, hold.reason(), out);
+        if (hold.reason() == Reason.TRANSACTION) {
+            load(loaded, place, Stage.BEHIND_COMMIT);
+        } else if (hold.reason() == Reason.TURN && mayStayLoaded) {
+            load(loaded, place, Stage.LOADED);
+        } else {
+            loadedRuns.remove(place.run);
+            queue.store(place);
+        }
+    }
+
+    /** Stores that a run does not execute, so that a crash leaves no doubt about it. */
+    private void storeAsQueued(LoadedRun loaded, Reason reason, Out out) {
+        var run = loaded.run.phase() == RunPhase.EXECUTING
+                ? context.after(Transition.HOLD, loaded.run, loaded.soFar())
+                : loaded.run;
+        if (run.error() == null && (reason == Reason.RULE_PAUSE || reason == Reason.STALE_PAUSES)) {
+            run = PausedRules.noted(run);
+        }
+        if (!run.equals(loaded.run)) {
+            loadedRuns.moved(loaded, run, null, out);
+        }
+    }
+
+    private void load(LoadedRun loaded, Place place, Stage stage) {
+        queue.move(place, Stage.KEPT);
+        place.isPastGates = true;
+        queue.move(place, stage);
+        loadedRuns.add(loaded);
+    }
+
+    private void start(LoadedRun loaded, Place place, Out out) {
+        load(loaded, place, Stage.EXECUTING);
+        place.isUntouched = false;
+        context.pauses().forget(place.run);
+        if (loaded.run.phase() == RunPhase.QUEUED) {
+            var started = context.after(Transition.START, loaded.run);
+            loadedRuns.moved(loaded, started.awaitsResumption() ? started.withError(null) : started, null, out);
+        }
+        loadedRuns.execute(loaded, out);
+    }
+
+    // --- what ends a hold
+
+    /** Lets the runs continue whose transactions have been applied. */
+    void continueCommitted(Out out) {
+        for (var run = coordinator.nextFinished(); run != null; run = coordinator.nextFinished()) {
+            var loaded = loadedRuns.find(run);
+            if (loaded != null && loaded.token > 0) {
+                out.effect(new Effect.Recorded(run, loaded.token));
+            } else if (loaded != null && turns.find(run) instanceof Place place && place.stage == Stage.BEHIND_COMMIT) {
+                decide(loaded, place, true, false, out);
+            }
+        }
+    }
+
+    /** Takes its place from a run that is not in memory, and gives its turn to the next. */
+    void forget(String run, Out out) {
+        if (turns.find(run) instanceof Place place) {
+            queue.move(place, Stage.KEPT);
+            handOn(place, out);
+            turns.remove(place);
+        }
+    }
+
+    private void handOn(Place place, Out out) {
+        var next = turns.giveUpTurn(place);
+        if (next == null) {
+            return;
+        }
+        if (loadedRuns.find(next.run) instanceof LoadedRun loaded) {
+            decide(loaded, next, true, false, out);
+        } else if (next.stage == Stage.STORED) {
+            queue.store(next);
+        }
+        // Runs go to new gates one at a time.
+        if (place.lane.queued > 0
+                && !(context.model().rule(place.lane.rule.name) instanceof RuleModel rule
+                        && rule.flow().hasGates())) {
+            queue.readAhead(place, out);
+        }
+    }
+}
