@@ -1,5 +1,6 @@
 package tills;
 
+import java.util.concurrent.locks.LockSupport;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.hours;
 import static kontor.sdk.Do.on;
@@ -16,7 +17,10 @@ public final class Tills implements Business {
     final Rule ring = on($.Till.sold, sale -> {
         step("serve", hours(1), _ -> {
             while (Files.notExists(Path.of(sale.folder(), Long.toString(sale.number())))) {
-                Thread.sleep(200);
+                LockSupport.parkNanos(200_000_000);
+                if (Thread.interrupted()) {
+                    throw new InterruptedException();
+                }
             }
         });
         db.upsert($.Till, sale.till(), $.Till.rung.append(sale.number()));

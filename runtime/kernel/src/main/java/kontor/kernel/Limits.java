@@ -45,7 +45,7 @@ public final class Limits {
     public static final int BRANCHES = 10_000;
 
     /** The pages of one {@code each} whose rows have not all ended. Their numbers are one row, and their cancellation is one write. */
-    public static final int OPEN_PAGES = 10_000;
+    public static final int OPEN_PAGES = 5_000;
 
     /** The number of entities of one transaction. */
     public static final int TRANSACTION = 500;

@@ -102,7 +102,11 @@ public sealed interface Routed {
     record Room(int shard, List<Message> messages, ActorRef<Object> replyTo) implements ForFront {}
 
     /** Asks where a run waits. With a gate, it asks the owner of that gate which run has its permit. */
-    record PlaceOf(int shard, String run, @Nullable GateId gate, ActorRef<Object> replyTo) implements ForFront {}
+    record PlaceOf(int shard, String run, @Nullable GateId gate, ActorRef<Object> replyTo) implements ForFront {
+        public PlaceOf(int shard, String run, ActorRef<Object> replyTo) {
+            this(shard, run, null, replyTo);
+        }
+    }
 
     /** A step on an entity. */
     record Step(EntityRequest request, ActorRef<EntityAnswer> replyTo) implements ForEntity {

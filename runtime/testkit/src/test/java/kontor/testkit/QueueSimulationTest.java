@@ -288,7 +288,12 @@ class QueueSimulationTest {
         // A job may be stopped halfway, and then the other runs do their work.
         int done = life.random.nextBoolean() ? selected.size() : selected.size() / 2;
         life.cancel(selected.subList(0, done), life.random.nextBoolean() ? Operation.CANCEL : Operation.UNDO);
+        life.dice.calm();
+        life.node.advance(hours(5));
         life.assertUnpaid(notBegun);
+        assertThat(life.openRuns())
+                .as("the runs that the job holds")
+                .allMatch(run -> run.rule().equals(rule));
         life.node.setCancelling("job", null);
         life.finish();
 
@@ -300,6 +305,34 @@ class QueueSimulationTest {
         assertThat(life.store.everyRun())
                 .filteredOn(run -> spared.contains(run.id()))
                 .allMatch(run -> run.state() == RunState.COMPLETED);
+    }
+
+    @Test
+    void aJobForOneSubjectHoldsNoOther() {
+        var life = new Life(0);
+        life.dice.calm();
+        life.node.setCancelling("job", new RunSelection(null, null, null, "s0", null, null, null, null));
+        life.flood();
+        life.node.advance(hours(5));
+
+        assertThat(life.openRuns()).isNotEmpty().allMatch(run -> run.subject().equals("s0"));
+        assertThat(life.store.everyRun())
+                .filteredOn(run -> run.subject().equals("s0"))
+                .allMatch(life::hasNoTrace);
+    }
+
+    @Test
+    void aSleepingRunThatAJobHasSelectedSleepsOnUntilTheJobHasEnded() {
+        var life = new Life(0);
+        life.dice.calm();
+        life.send("claimed");
+        life.node.advance(minutes(1));
+        life.node.setCancelling("job", new RunSelection(RunState.SLEEPING, null, null, null, null, null, null, null));
+        life.node.advance(hours(1));
+        assertThat(life.openRuns()).map(RunRecord::state).containsExactly(RunState.SLEEPING);
+
+        life.node.setCancelling("job", null);
+        life.finish();
     }
 
     @Test

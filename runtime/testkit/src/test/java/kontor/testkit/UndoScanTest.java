@@ -7,6 +7,7 @@ import static kontor.sdk.Do.undo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.function.Consumer;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
@@ -51,6 +52,23 @@ class UndoScanTest {
         }
     }
 
+    static final class Charger implements Consumer<String> {
+        @Override
+        public void accept(String item) {
+            undo(() -> sleep(days(1)));
+        }
+    }
+
+    static final class Charging implements Business {
+        final Rule direct = on($.Tally.hit, hit -> charger().accept(hit.tally()));
+        final Rule throughTheJdk =
+                on($.Tally.claimed, hit -> List.of(hit.tally()).forEach(new Charger()));
+
+        private static Consumer<String> charger() {
+            return new Charger();
+        }
+    }
+
     private static List<String> rulesThatMayUndo(Class<? extends Business> business) {
         var model = RehearsalModel.model(List.of(business));
         var message = Message.of("m", Message.EVENTS, "Tally.hit", "s", Rehearsal.START, Json.object(), "");
@@ -65,6 +83,12 @@ class UndoScanTest {
     void anUndoBehindAnInterfaceCountsAlthoughAnotherRuleCallsItDirectly() {
         assertThat(rulesThatMayUndo(Shipping.class))
                 .containsExactlyInAnyOrder("Shipping.direct", "Shipping.throughAnInterface");
+    }
+
+    @Test
+    void anUndoThatTheJdkCallsBackCountsForTheRuleThatCreatesItsObject() {
+        assertThat(rulesThatMayUndo(Charging.class))
+                .containsExactlyInAnyOrder("Charging.direct", "Charging.throughTheJdk");
     }
 
     @Test

@@ -2,8 +2,10 @@ package kontor.kernel.lint;
 
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.reflect.AccessFlag;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +25,9 @@ import kontor.kernel.model.RuleModel;
  * its name and descriptor, and code that no rule visibly calls, such as a lambda in a field, counts for all rules.
  */
 final class PossibleCalls {
+    private static final Set<String> INERT = Set.of(
+            "java/lang/Object", "java/lang/Record", "java/lang/Enum", "java/io/Serializable", "kontor/sdk/Business");
+
     private final Map<MethodKey, List<Node>> methods = new HashMap<>();
     private final Map<String, Set<MethodKey>> byRule = new HashMap<>();
     private final Set<MethodKey> common;
@@ -31,13 +36,17 @@ final class PossibleCalls {
     private record Node(MethodModel method, List<MethodKey> calls, List<MethodKey> handles) {}
 
     PossibleCalls(Collection<ClassModel> classes, Collection<RuleModel> rules, RuleFacts facts) {
+        var byName = new HashMap<String, ClassModel>();
+        classes.forEach(type -> byName.put(type.thisClass().asInternalName(), type));
         for (var type : classes) {
+            var callbacks = isCalledBack(type, byName) ? callbacks(type) : List.<MethodKey>of();
             for (var method : type.methods()) {
-                var key = new MethodKey(
-                        type.thisClass().asInternalName(),
-                        method.methodName().stringValue(),
-                        method.methodType().stringValue());
-                methods.computeIfAbsent(loose(key), _ -> new ArrayList<>()).add(read(method));
+                var node = read(method);
+                if (method.methodName().equalsString("<init>")) {
+                    node.calls().addAll(callbacks);
+                }
+                methods.computeIfAbsent(loose(keyOf(type, method)), _ -> new ArrayList<>())
+                        .add(node);
             }
         }
         var allBodies = new HashSet<MethodKey>();
@@ -82,6 +91,31 @@ final class PossibleCalls {
                         .flatMap(one -> one.getValue().stream())
                         .collect(Collectors.toSet())));
         return result;
+    }
+
+    /** Whether the JDK or a library may call the objects of a class, as it does a {@code Consumer}. Who creates one then counts as its caller. */
+    private static boolean isCalledBack(ClassModel type, Map<String, ClassModel> own) {
+        return Stream.concat(type.superclass().stream(), type.interfaces().stream())
+                .map(ClassEntry::asInternalName)
+                .anyMatch(parent -> own.get(parent) instanceof ClassModel model
+                        ? isCalledBack(model, own)
+                        : !INERT.contains(parent));
+    }
+
+    private static List<MethodKey> callbacks(ClassModel type) {
+        return type.methods().stream()
+                .filter(method -> !method.flags().has(AccessFlag.PRIVATE)
+                        && !method.flags().has(AccessFlag.STATIC))
+                .filter(method -> !method.methodName().equalsString("<init>"))
+                .map(method -> keyOf(type, method))
+                .toList();
+    }
+
+    private static MethodKey keyOf(ClassModel type, MethodModel method) {
+        return new MethodKey(
+                type.thisClass().asInternalName(),
+                method.methodName().stringValue(),
+                method.methodType().stringValue());
     }
 
     // Constructors and lambdas are neither inherited nor overridden.

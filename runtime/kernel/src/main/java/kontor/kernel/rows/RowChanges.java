@@ -1,5 +1,6 @@
 package kontor.kernel.rows;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +17,7 @@ import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.PreviousAttempt;
+import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
@@ -30,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * written once. Only a message's identity may be left to the store ({@link RowAccess#refusesStoredMessages}).
  */
 public final class RowChanges<X extends Exception> {
+    /** Within the reach of every recovery, and as late as possible: a node of an earlier version would take the timer for a timeout. */
+    private static final Duration FINDABLE = Duration.ofMinutes(29);
+
     private final RowAccess<X> rows;
 
     /** The changes whose order matters, or that need no folding. */
@@ -103,7 +108,7 @@ public final class RowChanges<X extends Exception> {
             case ShardEvent.Answered answered -> answer(answered);
             case ShardEvent.Cancelling(var run, var operation) -> {
                 if (hasRun(run) && !run(run).state().ended()) {
-                    move(dueAt(operation.at(), run(run).operated(operation)));
+                    move(findable(run(run).operated(operation), operation.at()));
                 }
             }
             case ShardEvent.Awaiting wait -> {
@@ -243,10 +248,12 @@ public final class RowChanges<X extends Exception> {
         (newRuns.containsKey(run.id()) ? newRuns : movedRuns).put(run.id(), run);
     }
 
-    /** Gives a suspended run a timer, without which a recovery would not find it. */
-    private static RunRecord dueAt(Instant at, RunRecord run) {
+    /** Gives a suspended run a timer, without which a recovery would not find it. One at a gate is found by its pass. */
+    private static RunRecord findable(RunRecord run, Instant now) {
+        var at = now.plus(FINDABLE);
         boolean isFound = run.state() == RunState.RUNNING
                 || run.state() == RunState.BLOCKED
+                || run.phase() == RunPhase.GATED
                 || (run.wakeAt() != null && run.wakeAt().isBefore(at));
         return isFound ? run : run.until(run.state(), at);
     }

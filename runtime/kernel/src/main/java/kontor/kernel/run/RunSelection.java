@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import kontor.kernel.message.Ids;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.Page;
@@ -100,17 +101,20 @@ public record RunSelection(
         return formerNames != null && formerNames.contains(name);
     }
 
-    /** Returns a copy without the runs that started at a time or later. */
-    public RunSelection before(Instant time) {
+    /** Returns it as the nodes store it to hold the runs that started before a time. It has only a hash of the subject. */
+    public RunSelection asHold(Instant time) {
+        var end = until != null && until.isBefore(time) ? until : time;
         return new RunSelection(
-                state,
-                rule,
-                release,
-                subject,
-                error,
-                since,
-                until != null && until.isBefore(time) ? until : time,
-                formerNames);
+                state, rule, release, subject == null ? null : Ids.hash(subject), error, since, end, formerNames);
+    }
+
+    /** Whether {@linkplain #asHold such a selection} has a run. Unlike {@link #accepts}, it relies on no list. */
+    public boolean holds(RunRecord run) {
+        return accepts(run)
+                && (rule == null || rule.equals(run.rule()) || wasNamed(run.rule()))
+                && (subject == null
+                        || subject.equals(Ids.hash(run.subject()))
+                        || (run.row() != null && subject.equals(Ids.hash(run.row()))));
     }
 
     public RunSelection withSubjectHidden() {

@@ -1,5 +1,6 @@
 package kontor.kernel.shard;
 
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -44,6 +45,12 @@ final class Backlog {
     /** Sets an item aside until the node is resumed. */
     void defer(Due due) {
         deferred.add(due);
+    }
+
+    void undefer(String run) {
+        if (!deferred.isEmpty()) {
+            deferred.remove(new Due(Instant.MIN, run, null));
+        }
     }
 
     void addDeferred() {

@@ -133,9 +133,8 @@ final class Dispatcher {
 
     /** Returns whether a run that has passed its gates stays in the store, with its permits unused. */
     boolean keepsAdmitted(RunRecord run, Pass pass, Instant due, Instant now, Out out) {
-        if (context.pauses().setsAside(run)) {
+        if (passes.yieldsToCancellation(run, pass, now, out)) {
             forget(run.id(), out);
-            passes.setAside(pass, now, out);
             return true;
         }
         if (context.pauses().awaitsRate(run.id(), run.rule(), due)) {
@@ -166,8 +165,13 @@ final class Dispatcher {
         place.isUntouched = loaded.isUntouched();
         place.isPastGates |= table.has(place.run);
         place.due = place.due.isAfter(loaded.due) ? place.due : loaded.due;
+        if (waitsForGates) {
+            // It has no pass yet, so it must not start even if it has the turn.
+            storeAsQueued(loaded, Reason.TURN, out);
+            queue.store(place);
+            return;
+        }
         boolean mayStayLoaded = !place.hasTurn()
-                && !waitsForGates
                 && (before == Stage.AHEAD || place.lane.queued == 0)
                 && queue.mayWaitInMemory(place.lane, place.bytes);
         decide(loaded, place, before == Stage.GRANTED, mayStayLoaded, out);

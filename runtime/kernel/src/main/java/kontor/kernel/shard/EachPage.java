@@ -227,6 +227,25 @@ public record EachPage(
         return Ids.run(message.source(), message.id(), rule, row, message.accepted());
     }
 
+    /** Returns a copy without the data and steps of its parent. */
+    EachPage withoutParent() {
+        return new EachPage(
+                parent,
+                shard,
+                step,
+                page,
+                rule,
+                message.withoutData(),
+                null,
+                startedAt,
+                null,
+                null,
+                ids,
+                null,
+                branch,
+                joint);
+    }
+
     /** Returns the page that a message carries; null for any other message. */
     public static @Nullable EachPage in(Message message) {
         return message.type().equals(TYPE) ? Wire.of(message.data(), EachPage.class) : null;

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * {@code all} and {@code first} are pages of one row, which report an outcome.
  */
 final class EachSteps {
+    private static final int OPEN_PAGES_PER_SHARD = 64;
+
     private final ShardContext context;
     private final Outbox outbox;
     private final PendingReads reads;
@@ -139,8 +141,13 @@ final class EachSteps {
         return state.branches() == null
                 ? !state.exhausted()
                         && state.workingPages().size() < pagesInFlight
-                        && state.inFlight().size() < Limits.OPEN_PAGES
+                        && state.inFlight().size() < mostOpenPages()
                 : state.hasRoomForBranch();
+    }
+
+    // A cancellation marks the rows on this shard in its own record.
+    private int mostOpenPages() {
+        return Math.max(pagesInFlight, Math.min(Limits.OPEN_PAGES, OPEN_PAGES_PER_SHARD * context.shards()));
     }
 
     private static ObjectNode summary(EachState state) {

@@ -126,10 +126,13 @@ final class LoadedRun {
         return token > 0 && step == last && isOpen(step);
     }
 
-    /** Whether it waits for the rows of an {@code each}, or for branches. */
-    boolean waitsForChildren() {
+    /** Whether it waits for runs that it has started: a command, the rows of an {@code each}, or branches. */
+    boolean waitsForOtherRuns() {
         return run.state() == RunState.WAITING
-                && (lastKind == StepKind.EACH || lastKind == StepKind.ALL || lastKind == StepKind.FIRST);
+                && (lastKind == StepKind.ASK
+                        || lastKind == StepKind.EACH
+                        || lastKind == StepKind.ALL
+                        || lastKind == StepKind.FIRST);
     }
 
     /** Whether the body of a batch was given this message. */

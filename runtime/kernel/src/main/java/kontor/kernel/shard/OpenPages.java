@@ -28,7 +28,7 @@ final class OpenPages {
         int completed;
         int failed;
         List<RowFailure> failures;
-        /** The rows that back off, are blocked, or wait for their own rows or branches. It is empty after a crash. */
+        /** The rows that back off, are blocked, or wait for runs that they have started. It is empty after a crash. */
         final Set<String> stuck = new HashSet<>();
         /** The ids of its runs, from when they are first needed until it has reported that they wait. */
         @Nullable
@@ -37,8 +37,9 @@ final class OpenPages {
         boolean waits;
 
         Page(Message message, int open, int completed, int failed) {
-            this.message = message;
-            this.page = Wire.of(message.data(), EachPage.class);
+            // Thousands of pages may wait, and need nothing of their parent but its address.
+            this.message = message.withoutData();
+            this.page = Wire.of(message.data(), EachPage.class).withoutParent();
             this.open = open;
             this.completed = completed;
             this.failed = failed;

@@ -94,6 +94,9 @@ final class Passes {
         if (pass.status() != Status.ADMITTED) {
             return false;
         }
+        if (yieldsToCancellation(loaded.run, pass, now, out)) {
+            return false;
+        }
         if (context.pauses().isPaused(loaded.run.rule())) {
             setAside(pass, now, out);
             return false;
@@ -115,8 +118,18 @@ final class Passes {
                 && rule.flow().group() != null;
     }
 
-    /** Leaves an admitted run in the store until the pauses change. Other rules must not wait for its permits. */
-    void setAside(Pass pass, Instant now, Out out) {
+    /** Returns whether a job is about to cancel an admitted run. It then stays in the store, and others get its permits. */
+    boolean yieldsToCancellation(RunRecord run, Pass pass, Instant now, Out out) {
+        boolean yields = context.pauses().setsAside(run);
+        if (yields) {
+            returnLimits(pass, now, out);
+            reads.defer(run.id());
+        }
+        return yields;
+    }
+
+    // Other rules must not wait for its permits.
+    private void setAside(Pass pass, Instant now, Out out) {
         if (sharesLimits(pass)) {
             returnLimits(pass, now, out);
         } else {

@@ -133,7 +133,7 @@ final class Pauses {
         }
         boolean isCancelled = run.operations().stream().anyMatch(one -> one.operation() == Operation.CANCEL);
         var job = cancellations.entrySet().stream()
-                .filter(one -> !isCancelled && one.getValue().accepts(run))
+                .filter(one -> !isCancelled && one.getValue().holds(run))
                 .map(Map.Entry::getKey)
                 .findFirst();
         jobsByRun.compute(run.id(), (_, _) -> job.orElse(null));

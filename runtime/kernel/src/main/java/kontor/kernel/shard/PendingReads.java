@@ -72,6 +72,11 @@ final class PendingReads {
         backlog.defer(new Due(Instant.MIN, run, null));
     }
 
+    /** Takes that back for a run that has ended. */
+    void undefer(String run) {
+        backlog.undefer(run);
+    }
+
     /** Returns whether a finished read shows the run's current state. A stale read is repeated. */
     boolean isCurrent(String run, Out out) {
         starting.remove(run);

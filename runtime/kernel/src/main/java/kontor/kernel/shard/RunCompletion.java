@@ -376,8 +376,7 @@ final class RunCompletion {
                 cancel(loaded, operation, now, out);
             } else {
                 out.event(new ShardEvent.Cancelling(run, operation));
-                reads.changed(run);
-                reads.request(run, out);
+                reads.answered(run);
             }
         }
     }

@@ -86,7 +86,7 @@ public final class RunLifecycle {
         return switch (operation) {
             case RETRY -> applies;
             // Other code might repeat the step that a queued run has left in doubt.
-            case NEWEST -> applies && !(phase == RunPhase.QUEUED && run.wasInterrupted());
+            case NEWEST -> applies && !((phase == RunPhase.QUEUED || phase == RunPhase.GATED) && run.wasInterrupted());
             case WAKE -> (applies && !lacksTimeout(run)) || phase == RunPhase.AWAITING_PARENT;
             // A batch may be refused for one of its messages, which must then be taken out.
             case CANCEL ->

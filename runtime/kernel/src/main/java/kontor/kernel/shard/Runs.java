@@ -186,7 +186,9 @@ final class Runs {
             passes.tellParent(loaded, now, out);
         }
         dispatcher.forget(loaded.run.id(), out);
-        if (!loaded.run.state().ended()) {
+        if (loaded.run.state().ended()) {
+            reads.undefer(loaded.run.id());
+        } else {
             rows.left(loaded, now, out);
         }
     }

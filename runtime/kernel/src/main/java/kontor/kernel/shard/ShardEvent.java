@@ -54,7 +54,7 @@ public sealed interface ShardEvent {
     /** A run has changed: its state, its code or its operations. */
     record Moved(RunRecord run) implements ShardEvent {}
 
-    /** A run that is not in memory was cancelled, which makes it due. Ignored if the run has ended or does not exist. */
+    /** A run that is not in memory was cancelled, and a recovery must find it. Ignored if the run has ended or does not exist. */
     record Cancelling(String run, OperationRecord operation) implements ShardEvent {}
 
     /**

@@ -186,6 +186,9 @@ final class SuspendedRuns {
             out.event(new ShardEvent.Moved(run.until(RunState.WAITING, null)));
         } else if (run.wakeAt() == null || run.wakeAt().isAfter(now)) {
             Runs.timer(run, out);
+        } else if (run.state() != RunState.WAITING && context.pauses().setsAside(run)) {
+            // It stays in the state by which the job has selected it.
+            reads.defer(run.id());
         } else if (!waitsForPause(active, run.wakeAt(), now, out)) {
             endPause(active, Moment.of(now), out);
         }

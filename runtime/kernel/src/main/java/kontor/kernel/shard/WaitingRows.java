@@ -32,7 +32,7 @@ final class WaitingRows {
         if (run.row() != null) {
             pages.left(
                     run,
-                    run.state() == RunState.RETRYING || run.state() == RunState.BLOCKED || loaded.waitsForChildren());
+                    run.state() == RunState.RETRYING || run.state() == RunState.BLOCKED || loaded.waitsForOtherRuns());
             report(run.message(), now, out);
         }
     }

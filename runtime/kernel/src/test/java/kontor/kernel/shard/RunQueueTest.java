@@ -123,6 +123,19 @@ class RunQueueTest {
     }
 
     @Test
+    void aNewRunDoesNotStartWhileEarlierParallelOnesHaveYetToReachItsNewGates() {
+        shard = start(Parallel.Shop.class);
+        shard.machine.pause();
+        send(2, _ -> "tenant");
+        shard.machine.deploy(Warehouse.model(Limited.Shop.class), shard.now, new Out());
+        shard.machine.resume(shard.now, new Out());
+
+        send("tenant");
+
+        assertThat(shard.started()).isEmpty();
+    }
+
+    @Test
     void theNextRunsAreReadBeforeTheirTurn() {
         send(100, _ -> "tenant");
         for (int i = 0; i < 99; i++) {

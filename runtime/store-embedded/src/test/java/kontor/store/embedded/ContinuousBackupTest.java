@@ -125,7 +125,7 @@ final class ContinuousBackupTest {
         site.open(data).close();
 
         assertThat(site.items(".base")).hasSize(1);
-        assertThat(dump(site.restore(null))).isEqualTo(dump(data)).contains("k_meta|format|9");
+        assertThat(dump(site.restore(null))).isEqualTo(dump(data)).contains("k_meta|format|10");
     }
 
     @Test

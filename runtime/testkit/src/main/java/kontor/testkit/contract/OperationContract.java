@@ -19,6 +19,7 @@ import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
 import kontor.kernel.schedule.ScheduleChange;
 import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardMachine;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import org.junit.jupiter.api.Test;
 
@@ -70,7 +71,7 @@ public interface OperationContract extends StoreUnderTest {
         record(3, 2, new ShardEvent.Moved(waiting));
         record(3, 3, new ShardEvent.Cancelling("r-1", new OperationRecord(Operation.CANCEL, "ada", at(3))));
 
-        assertThat(got(store().shard(3, at(4))).active())
+        assertThat(got(store().shard(3, ShardMachine.reach(at(4), at(4)))).active())
                 .singleElement()
                 .matches(active -> active.run().isCancelling());
     }

@@ -246,7 +246,8 @@ public final class VirtualNode {
     /** Holds the runs of a job that cancels them; with null, the job has ended. */
     @ApiStatus.Internal
     public void setCancelling(String job, @Nullable RunSelection selection) {
-        context.pauses = context.pauses.cancelling(job, selection == null ? null : Wire.tree(selection));
+        context.pauses = context.pauses.cancelling(
+                job, selection == null ? null : Wire.tree(selection.asHold(now().plusSeconds(1))));
         shards.forEach(shard -> shard.tell(new ShardCommand.Nudge()));
     }
 

@@ -20,7 +20,7 @@ record CancellationHolds(Gateway gateway) {
         var request = job.request();
         var cancels = request.operation() == Operation.CANCEL || request.operation() == Operation.UNDO;
         if (cancels && request.purge() == null && !gateway.nodePause().equals(NodePause.NONE)) {
-            var selection = Wire.tree(request.selection().before(job.startedAt().plus(MARGIN)));
+            var selection = Wire.tree(request.selection().asHold(job.startedAt().plus(MARGIN)));
             gateway.nodePause().changeRules(pauses -> pauses.cancelling(job.id(), selection));
         }
     }
