@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 /** Runs that often change nothing, on a node whose requests are often later than their retries. */
 @Tag("slow")
 class LateRequestsTest {
-    static final int SEEDS = 60;
+    static final int SEEDS = 70;
     private static final Model MODEL = RehearsalModel.model(List.of(Switches.class));
 
     static final class Switches implements Business {

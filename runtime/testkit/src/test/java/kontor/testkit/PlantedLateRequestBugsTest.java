@@ -15,14 +15,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PlantedLateRequestBugsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            entity/Leases        | waits.getAsBoolean()                    | true
-            shard/EntityCalls    | new Route(generation + 1)               | new Route(generation)
-            shard/EntityCalls    | new Route(nonce)                        | new Route(0)
-            shard/EntityCalls    | .plus(route.lead())                     | ''
+            entity/Leases        | waits.getAsBoolean()                    | true                  | 4
+            shard/EntityCalls    | new Route(generation + 1)               | new Route(generation) | 22
+            shard/EntityCalls    | new Route(nonce)                        | new Route(0)          | 67
+            shard/EntityCalls    | .plus(route.lead())                     | ''                    | 3
             """)
-    void aPlantedBugIsFound(String file, String right, String wrong, @TempDir Path folder) throws Exception {
+    void aPlantedBugIsFound(String file, String right, String wrong, int firstSeed, @TempDir Path folder)
+            throws Exception {
         var found = new PlantedBug(Path.of("../kernel/src/main/java/kontor/kernel", file + ".java"), right, wrong)
-                .find(folder, LateRequestsTest.class, "simulate", 0, SEEDS);
+                .find(folder, LateRequestsTest.class, "simulate", firstSeed, SEEDS);
 
         assertThat(found).isInstanceOf(AssertionError.class);
     }

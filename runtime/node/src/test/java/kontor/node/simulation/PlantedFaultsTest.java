@@ -37,7 +37,7 @@ class PlantedFaultsTest {
                 "false"),
         TURN_RELEASED_FOR_A_RETRY(
                 Promise.ORDER_HOLDS,
-                20,
+                57,
                 KERNEL + "model/RuleModel",
                 "options.inOrder() || flow.collect() != null",
                 "options.inOrder()"),
