@@ -1,6 +1,5 @@
 package tills;
 
-import java.util.concurrent.locks.LockSupport;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.hours;
 import static kontor.sdk.Do.on;
@@ -8,6 +7,7 @@ import static kontor.sdk.Do.step;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.locks.LockSupport;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
 import tills.words.$;
