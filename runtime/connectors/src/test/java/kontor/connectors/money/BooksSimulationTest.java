@@ -259,6 +259,7 @@ class BooksSimulationTest {
                     && books.runs().stream().allMatch(run -> run.state().ended() || run.state() == RunState.SLEEPING);
             if (INVOICES.contains(id)
                     && isAtRest
+                    && lost.stream().noneMatch(this::isPending)
                     && !lost.isEmpty()
                     && lost.size() == succeeded(id).count()) {
                 forfeited.addAll(lost);
@@ -266,6 +267,13 @@ class BooksSimulationTest {
                 books.node.advance(minutes(5));
                 books.send($.Payment.charge, new Payment.Charge(id));
             }
+        }
+
+        // The invoice of a pending payment is still open. It becomes paid before Kontor reports the dispute.
+        private boolean isPending(JsonNode intent) {
+            return books.all($.Payment).stream()
+                    .anyMatch(one -> one.status() == Payment.Status.DUE
+                            && intent.asText().equals(one.intent()));
         }
 
         // The orders and invoices themselves go rarely, or most lives would end early.
