@@ -48,10 +48,7 @@ final class CleanupScan {
     }
 
     private boolean reachesVerb(InvokeInstruction call, Set<MethodKey> visited) {
-        var key = new MethodKey(
-                call.owner().asInternalName(),
-                call.name().stringValue(),
-                call.type().stringValue());
+        var key = MethodKey.of(call);
         int index = code.index(key);
         return VERB.matcher(key.owner() + "." + key.name()).matches()
                 || (index >= 0

@@ -1,5 +1,7 @@
 package kontor.kernel.lint;
 
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.MethodModel;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.DirectMethodHandleDesc;
@@ -13,6 +15,13 @@ record MethodKey(String owner, String name, String descriptor) {
                 call.owner().asInternalName(),
                 call.name().stringValue(),
                 call.type().stringValue());
+    }
+
+    static MethodKey of(ClassModel type, MethodModel method) {
+        return new MethodKey(
+                type.thisClass().asInternalName(),
+                method.methodName().stringValue(),
+                method.methodType().stringValue());
     }
 
     /** Whether this is {@code CheckoutLink.outcome}, which waits in code that no scan reads. */

@@ -64,10 +64,7 @@ final class PolicyClocks {
             }
         }
         if (isTimed) {
-            timed.add(new MethodKey(
-                    type.thisClass().asInternalName(),
-                    method.methodName().stringValue(),
-                    method.methodType().stringValue()));
+            timed.add(MethodKey.of(type, method));
         }
     }
 

@@ -45,7 +45,7 @@ final class PossibleCalls {
                 if (method.methodName().equalsString("<init>")) {
                     node.calls().addAll(callbacks);
                 }
-                methods.computeIfAbsent(loose(keyOf(type, method)), _ -> new ArrayList<>())
+                methods.computeIfAbsent(loose(MethodKey.of(type, method)), _ -> new ArrayList<>())
                         .add(node);
             }
         }
@@ -107,15 +107,8 @@ final class PossibleCalls {
                 .filter(method -> !method.flags().has(AccessFlag.PRIVATE)
                         && !method.flags().has(AccessFlag.STATIC))
                 .filter(method -> !method.methodName().equalsString("<init>"))
-                .map(method -> keyOf(type, method))
+                .map(method -> MethodKey.of(type, method))
                 .toList();
-    }
-
-    private static MethodKey keyOf(ClassModel type, MethodModel method) {
-        return new MethodKey(
-                type.thisClass().asInternalName(),
-                method.methodName().stringValue(),
-                method.methodType().stringValue());
     }
 
     // Constructors and lambdas are neither inherited nor overridden.
