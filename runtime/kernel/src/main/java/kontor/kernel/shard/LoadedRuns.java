@@ -37,9 +37,8 @@ final class LoadedRuns {
         byId.put(loaded.run.id(), loaded);
     }
 
-    /** Gives a run its thread. */
+    /** Gives a run that has been added its thread. */
     void execute(LoadedRun loaded, Out out) {
-        add(loaded);
         loaded.token = ++tokens;
         executing++;
         out.effect(new Effect.Start(loaded.ticket(), loaded.token));
