@@ -1,6 +1,7 @@
 package kontor.testkit;
 
 import static kontor.sdk.Do.days;
+import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.sleep;
 import static kontor.sdk.Do.undo;
@@ -16,6 +17,7 @@ import kontor.kernel.run.RunRelease;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
 import kontor.testkit.words.$;
+import kontor.testkit.words.Tally;
 import org.junit.jupiter.api.Test;
 
 /** A cancelled run finishes its step only if its rule may reach an {@code undo}, so the search must miss none. */
@@ -69,6 +71,18 @@ class UndoScanTest {
         }
     }
 
+    static final class Shared implements Business {
+        private final Consumer<Tally.Hit> booking = Shared::book;
+
+        final Rule direct = on($.Tally.hit, Shared::book);
+        final Rule throughAField = on($.Tally.claimed, hit -> booking.accept(hit));
+        final Rule unrelated = on($.Tally.dozed, _ -> sleep(days(1)));
+
+        private static void book(Tally.Hit hit) {
+            undo(() -> db.delete($.Tally, hit.tally()));
+        }
+    }
+
     private static List<String> rulesThatMayUndo(Class<? extends Business> business) {
         var model = RehearsalModel.model(List.of(business));
         var message = Message.of("m", Message.EVENTS, "Tally.hit", "s", Rehearsal.START, Json.object(), "");
@@ -83,6 +97,11 @@ class UndoScanTest {
     void anUndoBehindAnInterfaceCountsAlthoughAnotherRuleCallsItDirectly() {
         assertThat(rulesThatMayUndo(Shipping.class))
                 .containsExactlyInAnyOrder("Shipping.direct", "Shipping.throughAnInterface");
+    }
+
+    @Test
+    void anUndoCountsForARuleThatCallsTheBodyOfAnotherThroughAField() {
+        assertThat(rulesThatMayUndo(Shared.class)).containsExactlyInAnyOrder("Shared.direct", "Shared.throughAField");
     }
 
     @Test

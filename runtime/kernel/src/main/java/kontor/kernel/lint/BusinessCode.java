@@ -123,13 +123,14 @@ public final class BusinessCode {
         if (waits.sites().stream().anyMatch(site -> site.filter() != WaitScan.Filter.SAFE)) {
             facts.addMistakes(new DroppedEvents(index, own, wires)::in);
         }
-        var calls = new PossibleCalls(own, built.rules(), facts);
+        var data = new DataScan(built, facts, wires, index, own, resources);
+        var calls = new PossibleCalls(data.calls(), own, built.rules(), facts);
         this.analysis = new Analysis(
                 indexes,
                 businesses,
                 classes,
                 resources,
-                new DataScan(built, facts, wires, index, own, resources),
+                data,
                 needs,
                 waits.verbs(),
                 awaited,

@@ -108,13 +108,7 @@ final class ClassIndex {
                 : type.methods().stream()
                         .filter(method -> (name == null || method.methodName().equalsString(name))
                                 && method.code().isPresent())
-                        .map(method -> new Method(
-                                new MethodKey(
-                                        owner,
-                                        method.methodName().stringValue(),
-                                        method.methodType().stringValue()),
-                                type,
-                                method))
+                        .map(method -> new Method(MethodKey.of(type, method), type, method))
                         .toList();
     }
 

@@ -163,7 +163,7 @@ final class DataScan implements RuleAnalysis {
         return NamedBodies.in(methods(rule), classes);
     }
 
-    private OwnCalls calls() {
+    synchronized OwnCalls calls() {
         if (calls == null) {
             calls = new OwnCalls(classes, uses, own);
         }

@@ -20,6 +20,7 @@ final class OwnCalls {
 
     private final ClassIndex classes;
     private final UseIndex uses;
+    private final Set<String> own;
     private final Map<String, List<String>> subtypes = new HashMap<>();
 
     /** The lambdas that initialisers leave in collections, constants and objects. */
@@ -28,9 +29,10 @@ final class OwnCalls {
     OwnCalls(ClassIndex classes, UseIndex uses, Collection<String> own) {
         this.classes = classes;
         this.uses = uses;
+        this.own = Set.copyOf(own);
         for (var type : own) {
             classes.supertypes(type).stream()
-                    .filter(parent -> !parent.startsWith("java/lang/"))
+                    .filter(parent -> !parent.matches("java/lang/(Object|Record|Enum|Comparable)"))
                     .forEach(parent -> subtypes.computeIfAbsent(parent, _ -> new ArrayList<>())
                             .add(type));
             for (var initialiser : uses.initialisers(type)) {
@@ -44,6 +46,10 @@ final class OwnCalls {
         }
     }
 
+    UseIndex uses() {
+        return uses;
+    }
+
     /** Returns the methods in the order in which the code mentions them. */
     List<Method> from(List<MethodKey> roots) {
         return from(roots, _ -> true);
@@ -54,7 +60,9 @@ final class OwnCalls {
         var found = new ArrayList<Method>();
         var waiting = new ArrayDeque<>(roots);
         while (!waiting.isEmpty()) {
-            var method = classes.ownMethod(waiting.removeFirst());
+            var key = waiting.removeFirst();
+            // A library that uses the language counts as own code.
+            var method = own.contains(key.owner()) ? classes.resolve(key) : classes.ownMethod(key);
             if (method != null && seen.add(method.key())) {
                 found.add(method);
                 uses.of(method).stream()
@@ -102,9 +110,11 @@ final class OwnCalls {
     }
 
     private boolean isCalledBack(String type) {
-        return classes.isOwn(type)
+        return (own.contains(type) || classes.isOwn(type))
                 && classes.supertypes(type).stream()
-                        .anyMatch(parent -> !classes.isOwn(parent)
-                                && !parent.matches("java/(lang/(Object|Record|Enum|Comparable)|io/Serializable)"));
+                        .anyMatch(
+                                parent -> !classes.isOwn(parent)
+                                        && !parent.matches(
+                                                "java/(lang/(Object|Record|Enum|Comparable)|io/Serializable)|kontor/sdk/Business"));
     }
 }

@@ -103,11 +103,7 @@ final class ReachableCode {
     private void anonymous(String name) {
         var model = isAnonymous(name) ? own(name) : null;
         if (model != null && (exempt == null || !Bodies.isImplementedBy(model))) {
-            model.methods()
-                    .forEach(method -> visit(new MethodKey(
-                            name,
-                            method.methodName().stringValue(),
-                            method.methodType().stringValue())));
+            model.methods().forEach(method -> visit(MethodKey.of(model, method)));
         }
     }
 
