@@ -142,8 +142,9 @@ final class SuspendedRuns {
             var error = Resumption.blocked(
                     previous == PreviousAttempt.INTERRUPTED, "the rule is gone", Resumption.notKept(run));
             reads.changed(run.id());
-            out.event(new ShardEvent.Moved(stopped.withError(error)));
-            batches.tell(stopped.withError(error), active.steps(), now, out);
+            var blocked = stopped.withError(error);
+            out.event(new ShardEvent.Moved(blocked));
+            batches.tell(blocked, active.steps(), now, out);
         }
         passes.left(stopped, Status.SUSPENDED, now, out);
         runs.blocked(run.id());

@@ -3,12 +3,14 @@ package kontor.ingress.routes.operations;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import kontor.kernel.job.RunJob;
 import kontor.kernel.message.Wire;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.NodePause;
+import kontor.kernel.port.RulePauses;
 
 /** Keeps the runs that a job cancels from starting meanwhile. Each cancellation frees a turn or a permit, which the next run would use. */
 record CancellationHolds(Gateway gateway) {
@@ -32,6 +34,16 @@ record CancellationHolds(Gateway gateway) {
         if (!over.isEmpty()) {
             jobs.get().stream().filter(RunJob::active).forEach(job -> over.remove(job.id()));
         }
-        over.forEach(job -> gateway.nodePause().changeRules(pauses -> pauses.cancelling(job, null)));
+        if (!over.isEmpty()) {
+            gateway.nodePause().changeRules(pauses -> without(pauses, over));
+        }
+    }
+
+    private static RulePauses without(RulePauses pauses, Set<String> jobs) {
+        var left = pauses;
+        for (var job : jobs) {
+            left = left.cancelling(job, null);
+        }
+        return left;
     }
 }
