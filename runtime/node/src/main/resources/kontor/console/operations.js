@@ -30,8 +30,12 @@ export function buttons(run, releases, onDone) {
     ask: "Execute the undo blocks of this run, and leave it cancelled?",
   };
   const staying = offers(run, "undo") ? "Its steps stay in effect, and its undo blocks are not executed." : "Its steps stay in effect.";
+  // KON-5112 is a retry that has stopped to ask.
+  const inDoubt = run.onRetry?.unsure.length || run.error?.code === "KON-5112";
+  const confirmed = (word, ask) => button("retry", { label: `Retry and ${word}`, ask }, `retry?effects=${word}`);
   return [
-    button("retry", { label: "Retry", kind: "primary" }),
+    inDoubt ? confirmed("keep", "Treat the effects in doubt as done, and take their recorded results?") : button("retry", { label: "Retry", kind: "primary" }),
+    inDoubt ? confirmed("repeat", "Make the effects in doubt again, although they may still be in place?") : null,
     button("wake", { label: "Wake", kind: "primary" }),
     releases && run.release !== releases.running ? button("newest", move, "retry?newest=true") : null,
     run.endedAt ? button("cancel", { label: isInBatch(run) ? "Take out of batch" : "Dismiss" }) : null,

@@ -178,11 +178,23 @@ export function RunPage({ id }) {
     h(Failure, { error }),
     run.error ? h("div", { class: "card failure" }, h("strong", null, run.error.code), " ", run.error.detail, h(StackTrace, { text: run.stackTrace })) : null,
     run.inEffect ? h(InEffect, run.inEffect) : null,
+    run.onRetry ? h(OnRetry, run.onRetry) : null,
     h("dl", { class: "facts card" }, facts.filter(([, value]) => value !== null && value !== undefined).map(([name, value]) => [h("dt", null, name), h("dd", null, value)])),
     h(Talks, { steps: run.steps }),
     h("h2", null, `Steps (${run.steps.length})`),
     run.steps.length ? h("ol", { class: "bars card" }, run.steps.map((step) => h(Step, { key: step.index, step, from, length: to - from }))) : h("p", { class: "faint" }, "None recorded."),
     run.result !== null && run.result !== undefined ? [h("h2", null, "Result"), h(Json, { value: run.result })] : null,
+  );
+}
+
+/** Says what the retry of a compensated run would do about its earlier effects. */
+function OnRetry({ kept, unsure }) {
+  return h(
+    "p",
+    { class: "card in-effect" },
+    "A retry begins at the top of the rule.",
+    kept.length ? ` These effects were not reversed, and it does not repeat them: ${kept.join(", ")}.` : "",
+    unsure.length ? ` These may not have been reversed, so choose whether it keeps or repeats them: ${unsure.join(", ")}.` : "",
   );
 }
 

@@ -21,6 +21,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Gateway.Admitted;
+import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.port.NodePause;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.ScheduleRow;
@@ -119,6 +120,12 @@ final class LocalGateway implements Gateway {
 
     @Override
     public CompletionStage<RunState> operate(String run, Operation operation, @Nullable String by) {
+        return operate(run, operation, by, null);
+    }
+
+    @Override
+    public CompletionStage<RunState> operate(
+            String run, Operation operation, @Nullable String by, @Nullable Effects effects) {
         return node.store().parked(run).thenCompose(found -> {
             if (found.isEmpty()) {
                 return CompletableFuture.failedStage(ShardMachine.noRun(run));
@@ -127,7 +134,8 @@ final class LocalGateway implements Gateway {
             var checked =
                     operation == Operation.NEWEST ? requireForcible(run) : CompletableFuture.<Void>completedStage(null);
             return checked.thenCompose(_ -> shards.<Effect.Operated>askOnce(
-                            replyTo -> new Routed.Operate(shard, run, operation, by, replyTo), "the run " + run))
+                            replyTo -> new Routed.Operate(shard, run, operation, by, effects, replyTo),
+                            "the run " + run))
                     .thenApply(LocalGateway::operated);
         });
     }

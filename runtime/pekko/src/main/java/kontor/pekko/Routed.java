@@ -10,6 +10,7 @@ import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.flow.GateId;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
+import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
@@ -78,7 +79,14 @@ public sealed interface Routed {
             String run,
             Operation operation,
             @Nullable String by,
-            ActorRef<Object> replyTo) implements ForFront {
+            @Nullable Effects effects,
+            ActorRef<Object> replyTo)
+            implements ForFront {
+        /** An operation without a confirmation. */
+        public Operate(int shard, String run, Operation operation, @Nullable String by, ActorRef<Object> replyTo) {
+            this(shard, run, operation, by, null, replyTo);
+        }
+
         /** An operation by nobody in particular. */
         public Operate(int shard, String run, Operation operation, ActorRef<Object> replyTo) {
             this(shard, run, operation, null, replyTo);

@@ -21,8 +21,10 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.CallAttempt;
+import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store;
+import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.sdk.Business;
@@ -158,6 +160,15 @@ final class FlowStage {
             var operated = node.operate(run(message).id(), operation);
             node.awaitIdle();
             assertThat(operated.refused()).isNull();
+        }
+    }
+
+    /** Retries the run of a message with a confirmation, again if a crash has lost that. */
+    void retry(String message, Gateway.Effects effects) {
+        int before = run(message).operations().size();
+        while (run(message).operations().size() == before) {
+            node.operate(run(message).id(), new OperationRecord(Operation.RETRY, null, node.now()).confirming(effects));
+            node.awaitIdle();
         }
     }
 

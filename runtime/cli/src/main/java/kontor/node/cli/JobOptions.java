@@ -3,6 +3,7 @@ package kontor.node.cli;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import kontor.kernel.model.Json;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
@@ -25,14 +26,15 @@ final class JobOptions {
         return !selection.isEmpty() || start.isGiven();
     }
 
-    int run(NodeCommand command, NodeClient client, String operation) {
+    int run(NodeCommand command, NodeClient client, String operation, UnaryOperator<ApiPath> confirmed) {
+        var request = confirmed.apply(selection.addTo(ApiPath.of("jobs")).with("operation", operation));
         if (selection.isEmpty()) {
             throw command.usage("which runs? Give a RUN, or select runs with options such as --rule and --state");
         }
         if (!start.consent.isGiven()) {
             preview(command, client, operation);
         }
-        return start.run(command, client, selection.addTo(ApiPath.of("jobs")).with("operation", operation));
+        return start.run(command, client, request);
     }
 
     private void preview(NodeCommand command, NodeClient client, String operation) {
@@ -62,6 +64,17 @@ final class JobOptions {
         byRule.forEach((rule, runs) -> command.out().println("  " + runs + " of " + rule));
         if (count > 0) {
             command.print(RunsCommand.brief(sample));
+        }
+        if (operation.equals("retry") || operation.equals("newest")) {
+            sample.forEach(run -> printEarlierEffects(command, client, Text.of(run, "id")));
+        }
+    }
+
+    private static void printEarlierEffects(NodeCommand command, NodeClient client, String run) {
+        var lines = RunsCommand.onRetry(client.get(ApiPath.of("runs", run)));
+        if (!lines.isEmpty()) {
+            command.out().println("Run " + run + " was compensated, so its retry starts again from the top.");
+            lines.forEach((title, effects) -> command.out().println("  " + title + ": " + effects));
         }
     }
 }

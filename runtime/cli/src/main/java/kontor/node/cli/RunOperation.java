@@ -1,6 +1,9 @@
 package kontor.node.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Locale;
+import java.util.stream.Stream;
+import kontor.kernel.port.Gateway;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.terminal.Text;
@@ -32,12 +35,12 @@ abstract class RunOperation extends NodeCommand {
     final int run(NodeClient client) {
         var variant = variant();
         if (id == null) {
-            return job.run(this, client, variant == null ? word : variant);
+            return job.run(this, client, variant == null ? word : variant, this::confirmed);
         }
         if (job.isGiven()) {
             throw usage("a RUN and the options of a selection exclude each other; give one of them");
         }
-        var address = ApiPath.of("runs", id, word);
+        var address = confirmed(ApiPath.of("runs", id, word));
         var answer = client.post(variant == null ? address : address.with(variant, "true"));
         if (json()) {
             printJson(answer);
@@ -71,10 +74,16 @@ abstract class RunOperation extends NodeCommand {
         return null;
     }
 
+    /** Adds what the operator has confirmed to a request. */
+    ApiPath confirmed(ApiPath request) {
+        return request;
+    }
+
     /** Retries a failed run. */
     @Command(
             name = "retry",
-            description = "Retry a failed run from the step that failed; completed steps are not repeated.",
+            description =
+                    "Retry a failed run from the step that failed. A compensated run begins again, and repeats what its undo blocks have reversed.",
             footer = {
                 "",
                 "Example: ./kontor runs --state failed, then ./kontor retry RUN",
@@ -87,8 +96,27 @@ abstract class RunOperation extends NodeCommand {
                         "Move the run to the newest code even if its recorded steps had other values; a sleeping run keeps sleeping.")
         private boolean newest;
 
+        @Option(
+                names = "--effects",
+                paramLabel = "WHAT",
+                description =
+                        "For a compensated run: keep or repeat the effects that may not have been reversed; repeat-all also repeats those that were not.")
+        private @Nullable String effects;
+
         Retry() {
             super("retry");
+        }
+
+        @Override
+        ApiPath confirmed(ApiPath request) {
+            if (effects == null) {
+                return request;
+            }
+            var word = effects.strip().toLowerCase(Locale.ROOT).replace('-', '_');
+            if (Stream.of(Gateway.Effects.values()).noneMatch(one -> one.name().equalsIgnoreCase(word))) {
+                throw usage("--effects is '" + effects + "'; expected keep, repeat or repeat-all");
+            }
+            return request.with("effects", word);
         }
 
         @Override

@@ -2,7 +2,9 @@ package kontor.node.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
@@ -133,6 +135,7 @@ final class RunsCommand extends ListingCommand {
         if (run.at("/hold/job").isTextual()) {
             about.row("job", Text.of(run.path("hold"), "job"));
         }
+        onRetry(run).forEach(about::row);
         if (run.path("branches").isObject()) {
             about.row("so far", RunFollower.branches(run.path("branches")));
         }
@@ -180,5 +183,18 @@ final class RunsCommand extends ListingCommand {
                     error.isObject() ? error(error) : Text.of(step, "result"));
         }
         return table;
+    }
+
+    /** Returns what the retry of a compensated run would do about its earlier effects, each list under a title. */
+    static Map<String, String> onRetry(JsonNode run) {
+        var lines = new LinkedHashMap<String, String>();
+        lines.put("a retry keeps", joined(run.at("/onRetry/kept")));
+        lines.put("a retry needs --effects for", joined(run.at("/onRetry/unsure")));
+        lines.values().removeIf(String::isEmpty);
+        return lines;
+    }
+
+    private static String joined(JsonNode texts) {
+        return String.join(", ", texts.valueStream().map(JsonNode::asText).toList());
     }
 }

@@ -94,6 +94,12 @@ public record Parameter(String in, String schema, String description) {
                     "retry:newest",
                     new Parameter(
                             "query", "boolean", "Move the run to the newest code, whatever the values of its steps")),
+            Map.entry(
+                    "retry:effects",
+                    new Parameter(
+                            "query",
+                            "string",
+                            "For a compensated run: keep or repeat the effects that may not have been reversed, or repeat_all")),
             Map.entry("cancel:undo", new Parameter("query", "boolean", "Also execute the run's compensations")),
             Map.entry("file:name", new Parameter("query", "string", "The file's name")),
             Map.entry("seconds", new Parameter("query", "integer", "How long the link is valid; an hour by default")),

@@ -2,6 +2,7 @@ package kontor.kernel.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
+import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunSelection;
@@ -28,7 +29,14 @@ public record RunJob(
             RunSelection selection,
             int rate,
             @Nullable String by,
-            @Nullable Purge purge) {}
+            @Nullable Purge purge,
+            @Nullable Effects effects) {
+        /** Creates a request without a confirmation. */
+        public Request(
+                Operation operation, RunSelection selection, int rate, @Nullable String by, @Nullable Purge purge) {
+            this(operation, selection, rate, by, purge, null);
+        }
+    }
 
     /** Makes a job select and purge entities instead. It applies its operation to the runs about them only if it {@code cancels}. */
     public record Purge(String noun, JsonNode where, boolean cancels) {}

@@ -51,6 +51,13 @@ public interface Gateway {
         return operate(run, operation);
     }
 
+    /** Like {@link #operate(String, Operation, String)}, with a confirmation for the retry of a compensated run. */
+    @ApiStatus.Internal
+    default CompletionStage<RunState> operate(
+            String run, Operation operation, @Nullable String by, @Nullable Effects effects) {
+        return operate(run, operation, by);
+    }
+
     /** Returns every rule's schedule, with its next tick and whether it is paused. */
     CompletionStage<List<ScheduleView>> schedules();
 
@@ -147,6 +154,21 @@ public interface Gateway {
     /** The keys of the shared settings in which other nodes differ from this one, by their host and port. */
     default Map<String, List<String>> differingSettings() {
         return Map.of();
+    }
+
+    /** An operator's answer about the effects that the retry of a compensated run might repeat. */
+    @ApiStatus.Internal
+    enum Effects {
+        /** Those in doubt were not reversed, and the retry takes their recorded results. */
+        KEEP,
+        /** Those in doubt are made again. */
+        REPEAT,
+        /** All effects are made again, also those that were not reversed. */
+        REPEAT_ALL;
+
+        public static final String ADVICE =
+                "Retry with --effects keep (HTTP: ?effects=keep) to take the recorded results,"
+                        + " or with --effects repeat to make the effects again";
     }
 
     /** An operation on a run. */

@@ -2,7 +2,9 @@ package kontor.kernel.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
+import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.port.Gateway.Operation;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,12 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param by the caller, null if unknown
  * @param at the time of the operation
  * @param undo for a cancellation that compensates, how far it has got; otherwise null
+ * @param effects for the retry of a compensated run, what the operator has confirmed; otherwise null
  */
 public record OperationRecord(
         Operation operation,
         @Nullable String by,
         Instant at,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Undoing undo) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Undoing undo,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Effects effects) {
     /** The progress of a cancellation that compensates. */
     public enum Undoing {
         /** The run has yet to stop. */
@@ -33,6 +37,17 @@ public record OperationRecord(
                 by,
                 at,
                 operation == Operation.UNDO ? Undoing.REQUESTED : null);
+    }
+
+    /** Creates a record without a confirmation. */
+    public OperationRecord(Operation operation, @Nullable String by, Instant at, @Nullable Undoing undo) {
+        this(operation, by, at, undo, null);
+    }
+
+    /** Returns a copy with a confirmation. */
+    @ApiStatus.Internal
+    public OperationRecord confirming(@Nullable Effects confirmed) {
+        return new OperationRecord(operation, by, at, undo, confirmed);
     }
 
     /** Returns the operation that the caller asked for. */

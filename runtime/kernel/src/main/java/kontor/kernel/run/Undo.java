@@ -1,13 +1,17 @@
 package kontor.kernel.run;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
 import kontor.kernel.personal.Erasure;
+import kontor.kernel.port.Gateway.Effects;
 import kontor.sdk.spi.Code;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The markers that compensation leaves among a run's steps. Each {@code undo} that the author registers is a step. When
@@ -23,6 +27,9 @@ public final class Undo {
     /** The kind of the marker once the compensations are done. */
     public static final String DONE = "undone";
 
+    /** In the marker of a finished compensation, the number of confirmations that concerned earlier ones. */
+    private static final String CONFIRMATIONS = "confirmations";
+
     // After a change of code, it is unknown what the compensations would reverse.
     private static final Set<String> CODE_CHANGED =
             Code.ids(Code.REPLAY_DIFFERS, Code.CHANGED_DURING_STEP, Code.STEP_APPLIED_DIFFERENTLY);
@@ -34,6 +41,7 @@ public final class Undo {
         return !CODE_CHANGED.contains(error.code())
                 && !error.code().equals(Erasure.RUN_FAILED)
                 && !Code.BATCH_MAY_REPEAT.is(error.code())
+                && !Code.RETRY_MAY_REPEAT.is(error.code())
                 && !Code.SECRET_LOST.is(error.code());
     }
 
@@ -51,6 +59,36 @@ public final class Undo {
     /** Whether a run with these steps is compensating. */
     public static boolean isUnderWay(List<StepRecord> steps) {
         return steps.stream().anyMatch(StepKind.UNDOING::is);
+    }
+
+    /** Returns the marker of the last compensation that a run has finished; null if there is none. */
+    @ApiStatus.Internal
+    public static @Nullable StepRecord lastDone(List<StepRecord> steps) {
+        for (var step : steps.reversed()) {
+            if (StepKind.UNDONE.is(step)) {
+                return step;
+            }
+        }
+        return null;
+    }
+
+    /** Whether a run has taken no step since its last compensation, so that a retry begins at the top of its rule. */
+    @ApiStatus.Internal
+    public static boolean beginsAgain(List<StepRecord> steps) {
+        return lastDone(steps) instanceof StepRecord marker && steps.getLast().index() < next(marker);
+    }
+
+    /** Returns what an operator has last said about earlier effects since a compensation; null if nobody has. */
+    @ApiStatus.Internal
+    public static @Nullable Effects confirmedSince(StepRecord done, RunRecord run) {
+        var all = confirmations(run);
+        return all.size() > done.request().path(CONFIRMATIONS).asInt() ? all.getLast() : null;
+    }
+
+    private static List<Effects> confirmations(RunRecord run) {
+        return run.operations().stream()
+                .flatMap(one -> Stream.ofNullable(one.effects()))
+                .toList();
     }
 
     /** Returns the steps since a run last began at the top of its rule, without those that compensate. */
@@ -102,6 +140,17 @@ public final class Undo {
                 begun.startedAt(),
                 at,
                 begun.attempts());
+    }
+
+    /** Returns the marker of a finished compensation, after which a run's confirmations so far do not count. */
+    @ApiStatus.Internal
+    public static StepRecord done(StepRecord begun, int undos, int next, Instant at, RunRecord run) {
+        var marker = done(begun, undos, next, at);
+        int confirmations = confirmations(run).size();
+        if (confirmations > 0) {
+            ((ObjectNode) marker.request()).put(CONFIRMATIONS, confirmations);
+        }
+        return marker;
     }
 
     /** Returns the error that caused the compensation. */

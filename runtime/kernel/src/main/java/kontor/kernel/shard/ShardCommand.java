@@ -6,6 +6,7 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.flow.TransactionRow;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.RunHost.End;
@@ -123,7 +124,16 @@ public sealed interface ShardCommand {
 
     /** A manual operation on a run. */
     record OperateRun(
-            String run, Operation operation, @Nullable String by, Object waiter) implements ShardCommand {}
+            String run,
+            Operation operation,
+            @Nullable String by,
+            @Nullable Effects effects,
+            Object waiter) implements ShardCommand {
+        /** An operation without a confirmation. */
+        public OperateRun(String run, Operation operation, @Nullable String by, Object waiter) {
+            this(run, operation, by, null, waiter);
+        }
+    }
 
     /** Like {@link OperateRun}, from a caller that has read the run. That read may be stale, so only the id is used. */
     record Operate(

@@ -345,8 +345,8 @@ public final class ShardMachine {
             case ShardCommand.Matched(var run, var step, var message) -> attempts.matched(run, step, message, now, out);
             case ShardCommand.Operate(var run, var operation, var by, var waiter) ->
                 handle(new ShardCommand.OperateRun(run.run().id(), operation, by, waiter), now, out);
-            case ShardCommand.OperateRun(var run, var operation, var by, var waiter) ->
-                operations.operate(run, new OperationRecord(operation, by, now), waiter, now, out);
+            case ShardCommand.OperateRun(var run, var operation, var by, var effects, var waiter) ->
+                operations.operate(run, new OperationRecord(operation, by, now).confirming(effects), waiter, now, out);
             case ShardCommand.GatesDue _ -> passes.timerFired();
             case ShardCommand.TickDue(var rule) -> ticks.due(rule, now, out);
             case ShardCommand.TickFound(var asked, var found) -> ticks.found(asked, found, now, out);

@@ -9,6 +9,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kontor.kernel.flow.Hold;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.message.Message;
@@ -120,6 +121,23 @@ class RunQueueTest {
 
         assertThat(workOff(8)).isBetween(890, 900);
         assertThat(shard.started()).isEqualTo(shard.runs());
+    }
+
+    private List<Hold.Reason> reasons() {
+        return shard.runs().stream()
+                .flatMap(run -> Stream.ofNullable(shard.machine.placeOf(run).hold()))
+                .map(Hold::reason)
+                .distinct()
+                .toList();
+    }
+
+    @Test
+    void aRunSaysWhetherItWaitsForItsTurnOrForMemory() {
+        send(3, _ -> "tenant");
+        assertThat(reasons()).containsExactly(Hold.Reason.TURN);
+
+        send(900, i -> "subject-" + i);
+        assertThat(reasons()).containsExactly(Hold.Reason.TURN, Hold.Reason.MEMORY);
     }
 
     @Test

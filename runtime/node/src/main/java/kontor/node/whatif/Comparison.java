@@ -16,9 +16,9 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Erased;
 import kontor.kernel.model.Model;
-import kontor.kernel.port.Gateway;
 import kontor.kernel.release.Manifest;
 import kontor.kernel.run.OpenRun;
+import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
@@ -61,7 +61,7 @@ final class Comparison implements Copy.Script {
     record Omission(String rule, boolean isGuess) {}
 
     /** An operator's action on a run. */
-    record Action(Instant at, String run, Gateway.Operation operation) {}
+    record Action(Instant at, String run, OperationRecord operation) {}
 
     Comparison(
             Release release,
@@ -223,7 +223,7 @@ final class Comparison implements Copy.Script {
             }
             twin.run().operations().stream()
                     .filter(one -> !one.at().isBefore(since))
-                    .forEach(one -> actions.add(new Action(one.at(), run.id(), one.asked())));
+                    .forEach(one -> actions.add(new Action(one.at(), run.id(), one)));
         }
         return trace;
     }

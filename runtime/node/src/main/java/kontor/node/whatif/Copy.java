@@ -14,10 +14,10 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
-import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.release.Past;
+import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.ShardEvent;
@@ -171,7 +171,7 @@ final class Copy {
     }
 
     /** Repeats an operator's action, if the run is still in the copy. */
-    void operate(String run, Gateway.Operation operation) {
+    void operate(String run, OperationRecord operation) {
         if (await(store.parked(run)).isPresent()) {
             var _ = node.operate(run, operation);
         }

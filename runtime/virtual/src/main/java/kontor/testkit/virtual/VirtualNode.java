@@ -14,6 +14,7 @@ import kontor.kernel.message.Wire;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store;
+import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunSelection;
 import kontor.kernel.schedule.ScheduleChange;
@@ -201,11 +202,18 @@ public final class VirtualNode {
 
     /** Operates a run: retries, wakes or cancels it. */
     public Operated operate(String run, Operation operation) {
+        return operate(run, new OperationRecord(operation, null, now()));
+    }
+
+    /** Repeats an operation as a run has recorded it. */
+    public Operated operate(String run, OperationRecord recorded) {
         var operated = new Operated();
-        var active = context.join(context.store.parked(run))
-                .orElseThrow(() -> new KontorException(Code.NOT_FOUND, "there is no run " + run));
-        // The run that was read may be stale by the time it reaches its shard.
-        context.task(() -> shard(active.run().shard()).tell(new ShardCommand.Operate(active, operation, operated)));
+        var command = new ShardCommand.OperateRun(run, recorded.asked(), null, recorded.effects(), operated);
+        int shard = context.join(context.store.parked(run))
+                .orElseThrow(() -> new KontorException(Code.NOT_FOUND, "there is no run " + run))
+                .run()
+                .shard();
+        context.task(() -> shard(shard).tell(command));
         return operated;
     }
 

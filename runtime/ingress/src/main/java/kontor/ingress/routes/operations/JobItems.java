@@ -101,7 +101,7 @@ record JobItems(Queries store, RunBranches branches, InstantSource clock, RunJob
             throw new KontorException(Code.NODE_UNAVAILABLE, "the job's lease is about to end");
         }
         try {
-            branches.operateWhole(targetOf(found.run()), request.operation(), request.by());
+            branches.operateWhole(targetOf(found.run()), request.operation(), request.by(), request.effects());
             return null;
         } catch (KontorException e) {
             if (Code.statusOf(e.code()) >= 500) {

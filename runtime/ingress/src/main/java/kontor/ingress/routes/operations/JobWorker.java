@@ -56,7 +56,7 @@ public final class JobWorker implements AutoCloseable {
         this.purges = purges;
         this.store = purges.store();
         var timeline = purges.model().deployment().timeline();
-        this.branches = new RunBranches(store, gateway);
+        this.branches = new RunBranches(store, gateway, purges::model);
         this.holds = new CancellationHolds(gateway);
         this.clock = clock;
         this.timeline = timeline.marked(Integer.toString(timeline.moves()));

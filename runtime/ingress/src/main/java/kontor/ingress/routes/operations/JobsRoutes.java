@@ -97,7 +97,7 @@ public final class JobsRoutes {
     private List<Route> own() {
         var start = new Route.Doc(
                 "Starts an operation on all selected runs",
-                List.of(SelectionParameters.and("jobs:operation", "jobs:rate", "Idempotency-Key")),
+                List.of(SelectionParameters.and("jobs:operation", "jobs:rate", "retry:effects", "Idempotency-Key")),
                 null,
                 202,
                 View.class);
@@ -159,7 +159,8 @@ public final class JobsRoutes {
                     "the operation '" + query.text("operation") + "' does not apply to runs that are " + state.word()
                             + "; select another state");
         }
-        return new RunJob.Request(operation, withKnownRule(selection), rate(call), call.by(), null);
+        return new RunJob.Request(
+                operation, withKnownRule(selection), rate(call), call.by(), null, RunsRoutes.effects(call, operation));
     }
 
     static void refuseEmpty(QueryString query, String name) {
@@ -202,7 +203,7 @@ public final class JobsRoutes {
     private Reply preview(Call call) {
         var request = request(call);
         var selection = request.selection();
-        var branches = new RunBranches(context.store(), context.gateway());
+        var branches = new RunBranches(context);
         var causes = RunCauses.of(
                 context,
                 call,

@@ -54,7 +54,7 @@ record PurgeItems(RowPurge purge, RunBranches branches, RunJob job, boolean canc
             try {
                 if (!run.isCancelling()) {
                     branches.operateWhole(
-                            run.id(), job.request().operation(), job.request().by());
+                            run.id(), job.request().operation(), job.request().by(), null);
                 }
             } catch (KontorException e) {
                 // Any other refusal means that it has ended meanwhile.

@@ -48,7 +48,7 @@ record PurgeRoutes(ApiContext context, JobsRoutes jobs) {
         return DeletionPreview.of(
                 rows,
                 new UnfinishedRuns(jobs.worker().purges().store(), context.clock()),
-                new RunBranches(context.store(), context.gateway()),
+                new RunBranches(context),
                 call.query().text("cursor"));
     }
 

@@ -4,12 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.ingress.bodies.Schema;
+import kontor.ingress.routes.ApiContext;
+import kontor.kernel.flow.MergedRun;
 import kontor.kernel.message.Message;
+import kontor.kernel.model.Model;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway;
+import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.RunBrief;
@@ -32,6 +37,7 @@ final class RunBranches {
 
     private final Queries store;
     private final Gateway gateway;
+    private final Supplier<Model> model;
 
     @Schema("The progress of the branches that the run waits for")
     record Progress(
@@ -42,19 +48,25 @@ final class RunBranches {
 
     record Open(int item, String run, String state) {}
 
-    RunBranches(Queries store, Gateway gateway) {
+    RunBranches(ApiContext context) {
+        this(context.store(), context.gateway(), context::model);
+    }
+
+    RunBranches(Queries store, Gateway gateway, Supplier<Model> model) {
+        this.model = model;
         this.store = store;
         this.gateway = gateway;
     }
 
     /** Applies an operation to a run and to the branches that it concerns, and returns the run's state. */
-    RunState operateWhole(String run, Operation operation, @Nullable String by) {
+    RunState operateWhole(String run, Operation operation, @Nullable String by, @Nullable Effects effects) {
         if (operation == Operation.RETRY || operation == Operation.NEWEST) {
-            retry(run, operation, by);
+            Futures.await(store.run(run)).ifPresent(found -> requireConfirmation(found, effects));
+            retry(run, operation, by, effects);
         }
         boolean undoesBranches = operation == Operation.UNDO && undo(run, by);
         try {
-            return Futures.await(gateway.operate(run, operation, by));
+            return Futures.await(gateway.operate(run, operation, by, effects));
         } catch (KontorException e) {
             // The parent may have no compensation of its own.
             if (undoesBranches && Code.WRONG_RUN_STATE.is(e.code())) {
@@ -62,6 +74,20 @@ final class RunBranches {
             }
             throw e;
         }
+    }
+
+    // All are checked before any is retried. A member of a batch passes its retry on to the run that executes the
+    // batch.
+    private void requireConfirmation(RunWithSteps found, @Nullable Effects effects) {
+        if (!RetryEffects.mayBeRetried(found.run())) {
+            return;
+        }
+        RetryEffects.of(found, store, model.get()).require(found.run(), effects);
+        var batch = Stream.ofNullable(MergedRun.batchOf(found.run().result()))
+                .filter(id -> !id.equals(found.run().id()));
+        Stream.concat(Branches.toRetry(found.steps()).stream(), batch)
+                .flatMap(id -> Futures.await(store.run(id)).stream())
+                .forEach(other -> requireConfirmation(other, effects));
     }
 
     /** Returns the progress of the branches that a run waits for. */
@@ -81,13 +107,13 @@ final class RunBranches {
     }
 
     /** Retries the branches that have ended a run, and theirs. They continue from their own records. */
-    private void retry(String parent, Operation operation, @Nullable String by) {
+    private void retry(String parent, Operation operation, @Nullable String by, @Nullable Effects effects) {
         var runs = Futures.await(store.run(parent))
                 .filter(found -> RunLifecycle.allows(found.run().state(), RunLifecycle.Input.RETRY))
                 .map(found -> Branches.toRetry(found.steps()))
                 .orElse(List.of());
-        runs.forEach(run -> retry(run, operation, by));
-        operate(runs, operation, by);
+        runs.forEach(run -> retry(run, operation, by, effects));
+        operate(runs, operation, by, effects);
     }
 
     /**
@@ -100,7 +126,7 @@ final class RunBranches {
                 .flatMap(found -> of(parent, found.steps(), step -> step.outcome() == null).stream())
                 .toList();
         long nested = runs.stream().filter(run -> undo(run, by)).count();
-        return nested + operate(runs, Operation.UNDO, by) > 0;
+        return nested + operate(runs, Operation.UNDO, by, null) > 0;
     }
 
     /** Returns the ids of the branches that some of a run's steps have started. */
@@ -133,9 +159,10 @@ final class RunBranches {
     }
 
     /** Returns the number of runs whose state has allowed the operation. */
-    private int operate(List<String> runs, Operation operation, @Nullable String by) {
-        var answers =
-                runs.stream().map(run -> gateway.operate(run, operation, by)).toList();
+    private int operate(List<String> runs, Operation operation, @Nullable String by, @Nullable Effects effects) {
+        var answers = runs.stream()
+                .map(run -> gateway.operate(run, operation, by, effects))
+                .toList();
         int accepted = 0;
         for (var answer : answers) {
             try {

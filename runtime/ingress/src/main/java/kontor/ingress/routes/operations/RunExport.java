@@ -41,7 +41,7 @@ public final class RunExport {
     public RunExport(ApiContext context, Inventory inventory) {
         this.context = context;
         this.inventory = inventory;
-        this.branches = new RunBranches(context.store(), context.gateway());
+        this.branches = new RunBranches(context);
     }
 
     public Route route() {

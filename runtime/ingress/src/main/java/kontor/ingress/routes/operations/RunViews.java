@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import kontor.ingress.bodies.MessageBodies.CauseView;
 import kontor.ingress.bodies.MessageBodies.RefusalView;
 import kontor.ingress.bodies.Omitted;
@@ -26,6 +27,7 @@ import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Undo;
+import kontor.kernel.run.replay.SagaEffect;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.RunLifecycle;
 import kontor.kernel.text.TimeText;
@@ -84,6 +86,9 @@ final class RunViews {
             @Schema("The effects that a cancelled run has left, if there are any") @Omitted @Nullable
             InEffect inEffect,
 
+            @Schema("For a compensated run, the effects that were not reversed for certain") @Omitted @Nullable
+            OnRetry onRetry,
+
             @Omitted @Nullable Each each,
             @Omitted RunBranches.@Nullable Progress branches,
             @Omitted FlowViews.@Nullable QueuedAt queuedAt,
@@ -115,6 +120,26 @@ final class RunViews {
 
     record Effect(int index, String kind, String target) {}
 
+    @Schema(name = "OnRetry")
+    record OnRetry(
+            @Schema("The first of those that a retry does not repeat")
+            List<String> kept,
+
+            @Schema("The first of those for which a retry needs the parameter effects")
+            List<String> unsure) {
+        static @Nullable OnRetry of(RetryEffects effects, String run) {
+            return effects.isEmpty()
+                    ? null
+                    : new OnRetry(
+                            names(effects.kept().stream(), run),
+                            names(Stream.concat(effects.unsure().stream(), effects.repeated().stream()), run));
+        }
+
+        private static List<String> names(Stream<SagaEffect> effects, String run) {
+            return effects.limit(MAX_EFFECTS).map(one -> one.describeTo(run)).toList();
+        }
+    }
+
     record Move(@Nullable String from, String to, Instant at) {}
 
     @Schema("The progress of the each that the run waits for")
@@ -137,7 +162,7 @@ final class RunViews {
     }
 
     /** Returns a run with its steps; {@code message} is null if it is no longer retained. */
-    Run whole(RunWithSteps found, @Nullable Message message, Waits waits) {
+    Run whole(RunWithSteps found, @Nullable Message message, Waits waits, RetryEffects retry) {
         var run = found.run();
         var reads = filter.missing(run) == null;
         var details = new Details(
@@ -155,6 +180,7 @@ final class RunViews {
                         .toList(),
                 message == null ? null : TraceContext.idOf(message),
                 run.state() == RunState.CANCELLED ? inEffect(found) : null,
+                OnRetry.of(retry, run.id()),
                 waits.each(),
                 waits.branches(),
                 reads || waits.queuedAt() == null

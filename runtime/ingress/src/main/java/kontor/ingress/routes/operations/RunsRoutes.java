@@ -18,6 +18,7 @@ import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.Futures;
+import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.Counted;
@@ -67,7 +68,7 @@ public final class RunsRoutes {
     public RunsRoutes(ApiContext context, IdempotentReplies replies) {
         this.context = context;
         this.replies = replies;
-        this.branches = new RunBranches(context.store(), context.gateway());
+        this.branches = new RunBranches(context);
     }
 
     public List<Route> routes() {
@@ -90,7 +91,8 @@ public final class RunsRoutes {
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
                 Route.get("/runs/{id}", "A run with every step", RunViews.Run.class, this::one)
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
-                operation("retry", "Retries a failed run", Operated.class, this::retry, "retry:newest"),
+                operation(
+                        "retry", "Retries a failed run", Operated.class, this::retry, "retry:newest", "retry:effects"),
                 operation(
                         "cancel",
                         "Cancels a run at its next step, or dismisses a failed one",
@@ -126,7 +128,13 @@ public final class RunsRoutes {
 
     private Operated operate(Call call, Operation operation) {
         var id = call.variable("id");
-        return new Operated(id, branches.operateWhole(id, operation, call.by()));
+        return new Operated(id, branches.operateWhole(id, operation, call.by(), effects(call, operation)));
+    }
+
+    /** Returns the confirmation of a retry, if the call has one. */
+    static @Nullable Effects effects(Call call, Operation operation) {
+        boolean retries = operation == Operation.RETRY || operation == Operation.NEWEST;
+        return retries ? call.query().choice("effects", Effects.class) : null;
     }
 
     private Operated retry(Call call) {
@@ -240,7 +248,8 @@ public final class RunsRoutes {
         var message = Futures.await(
                 context.store().message(found.run().source(), found.run().message()));
         var retained = message.map(LoggedMessage::message).orElse(null);
-        var view = new RunViews(filter).whole(found, retained, waits(found, filter));
+        var retry = RetryEffects.of(found, context.store(), context.model());
+        var view = new RunViews(filter).whole(found, retained, waits(found, filter), retry);
         return Reply.json(200, new HiddenTokens(context, call).inView(found, view));
     }
 

@@ -135,7 +135,10 @@ class ViewsTest {
         call.caller(null, Rights.ALL);
         var views = new RunViews(new RoleFilter(new ApiContext(null, model, null, null, null, null, null, null), call));
         var view = read(views.whole(
-                new RunWithSteps(run, List.of(step), null), null, new RunViews.Waits(null, null, null, null)));
+                new RunWithSteps(run, List.of(step), null),
+                null,
+                new RunViews.Waits(null, null, null, null),
+                RetryEffects.NONE));
         assertThat(view.path("state").asText()).isEqualTo("sleeping");
         assertThat(view.at("/steps/0/result").isNull()).isTrue();
         assertThat(view.at("/steps/0/endedAt").isNull()).isTrue();

@@ -60,6 +60,15 @@ public final class ArgumentCheck {
         });
     }
 
+    /** Whether a body uses the values with which a step was recorded. */
+    public boolean areSame(StepRecord step, Object body) {
+        var recorded = StepArguments.of(step);
+        var values = new CapturedValues(STEP_BUDGET, journal.drawn(), code.analysis());
+        return recorded != null
+                && recorded.difference(of(StepKind.of(step), step.target(), values, body)) == null
+                && values.budget() >= 0;
+    }
+
     /** Notes the body of the branches or rows that the next step starts. Their steps are in other runs, so the parent has only this to compare. */
     public void branching(StepKind kind, Object body) {
         var before = journal.recordedAt(journal.next());

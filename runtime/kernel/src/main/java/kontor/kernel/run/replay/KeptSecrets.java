@@ -60,7 +60,7 @@ public final class KeptSecrets {
     public JsonNode restored(StepRecord step, Class<?> type, JsonNode result) {
         boolean isMarked = step.request().has(SecretResults.MARK);
         return isMarked || SecretParts.occurIn(type)
-                ? restored(placeOf(step.index(), step.startedAt(), step.attempts()), type, result)
+                ? restored(placeOf(RetriedSaga.indexOfOriginal(step), step.startedAt(), step.attempts()), type, result)
                 : result;
     }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import kontor.kernel.Limits;
@@ -57,6 +58,7 @@ public final class RunJournal {
     /** More ids than a run generates before or during its compensation. */
     private static final int CHANCES = 1 << 20;
 
+    private final RunRecord run;
     private final RunHost host;
     private final EachLevels levels;
     private final Compensations compensations;
@@ -77,6 +79,9 @@ public final class RunJournal {
 
     /** Null unless the run is a batch that has lost a message. */
     private @Nullable EarlierWork earlier;
+
+    /** Null unless the run was compensated, and is retried. */
+    private final @Nullable RetriedSaga retried;
 
     private Lineup lineup = Lineup.FIRST;
     private Verdict.@Nullable Again repeatedCall;
@@ -103,11 +108,13 @@ public final class RunJournal {
         this.trial = trial;
         this.hasOwnCode = trial != null && code.keptRuleOf(ticket.run()) != null;
         this.isOtherCode = hasOwnCode || (trial != null && mayDiffer(code, ticket.run()));
+        this.run = ticket.run();
         this.host = host;
         this.lostSecrets = new LostSecrets(rule, code.analysis(), host);
         this.windDown = new WindDown(ticket, host);
         this.levels = levels;
         this.compensations = new Compensations(ticket.steps());
+        this.retried = RetriedSaga.of(ticket, code);
         this.personal = new PersonalSteps(ticket, levels, host);
         this.secrets = new KeptSecrets(host, levels, personal, lostSecrets);
         levels.prefix().forEach(step -> recorded.put(step.index(), step));
@@ -207,12 +214,22 @@ public final class RunJournal {
     /** Begins a step. Returns its record, or null if the step is new. Stops the run if another step was recorded in its place. */
     @Nullable
     public StepRecord begin(StepKind kind, String target, JsonNode request) {
-        return begin(kind, target, request, _ -> {});
+        return begin(kind, target, request, _ -> {}, _ -> true);
     }
 
-    /** Begins a step, and shows a matching record to a further check before a trial can end. */
+    /**
+     * Begins a step whose request does not show its values.
+     *
+     * @param check is shown a matching record before a trial can end
+     * @param hasArguments whether a step from before a compensation had the values of this one
+     */
     @Nullable
-    public StepRecord begin(StepKind kind, String target, JsonNode request, Consumer<StepRecord> check) {
+    public StepRecord begin(
+            StepKind kind,
+            String target,
+            JsonNode request,
+            Consumer<StepRecord> check,
+            Predicate<StepRecord> hasArguments) {
         if (isCollecting) {
             throw insideTransaction((kind + " " + target.split("/", 2)[0]).strip());
         }
@@ -229,7 +246,41 @@ public final class RunJournal {
             chance++;
             return before;
         }
-        return earlier == null || compensations.isCompensating() ? before : withEarlier(earlier, before);
+        if (compensations.isCompensating()) {
+            return before;
+        }
+        var known = earlier == null ? before : withEarlier(earlier, before);
+        if (retried == null || !levels.isOwn()) {
+            return known;
+        }
+        var decision = retried.decide(kind, target, request, hasArguments, chance, drawn());
+        return known == null ? follow(decision) : known;
+    }
+
+    private @Nullable StepRecord follow(RetriedSaga.Decision decision) {
+        if (decision instanceof RetriedSaga.Decision.Ask(var end)) {
+            finish(end);
+        }
+        return decision instanceof RetriedSaga.Decision.Keep(var original)
+                ? addCopy(original, RetriedSaga.requestOfCopy(original, shown(request)))
+                : null;
+    }
+
+    /** Adds the current step with the outcome of an earlier one. */
+    private StepRecord addCopy(StepRecord done, JsonNode noted) {
+        var copy = new StepRecord(
+                index,
+                done.kind(),
+                target,
+                hash,
+                noted,
+                done.outcome(),
+                done.startedAt(),
+                done.endedAt(),
+                done.attempts());
+        add(copy);
+        observed = true;
+        return copy;
     }
 
     // Replayed steps are judged too, so that each earlier step is matched once in all attempts together.
@@ -240,21 +291,7 @@ public final class RunJournal {
             return before;
         }
         return switch (verdict) {
-            case Verdict.Done(var done) -> {
-                var copy = new StepRecord(
-                        index,
-                        done.kind(),
-                        target,
-                        hash,
-                        request,
-                        done.outcome(),
-                        done.startedAt(),
-                        done.endedAt(),
-                        done.attempts());
-                add(copy);
-                observed = true;
-                yield copy;
-            }
+            case Verdict.Done(var done) -> addCopy(done, request);
             case Verdict.Again again -> again.step().reopened(index, hash, request);
             case Verdict.New _ when !(lineup.cutOff() && kind.writesBeforeItsRecord()) -> null;
             case Verdict.New _, Verdict.Unsure _ -> {
@@ -695,7 +732,7 @@ public final class RunJournal {
         };
         var end = all.ended(false, host.provisions().secrets());
         if (end instanceof End.Returned) {
-            unrecordedSteps.add(Undo.done(compensations.marker(), compensations.count(), next, host.clock()));
+            unrecordedSteps.add(Undo.done(compensations.marker(), compensations.count(), next, host.clock(), run));
             finish(new End.Undone(Undo.error(compensations.marker())));
         }
         finish(end);

@@ -65,7 +65,8 @@ public final class OwnSteps {
                 step.kind(),
                 step.name(),
                 Json.object(),
-                recorded -> steps.arguments().compare(recorded, body));
+                recorded -> steps.arguments().compare(recorded, body),
+                earlier -> steps.arguments().areSame(earlier, body));
         var replaced = steps.replaced(step.name());
 
         var outcome = before != null && before.outcome() != null

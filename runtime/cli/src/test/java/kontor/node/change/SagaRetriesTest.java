@@ -1,0 +1,166 @@
+package kontor.node.change;
+
+import static kontor.node.change.Operator.await;
+import static kontor.node.cli.CommandLines.kontor;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An operator retries compensated runs in a node: by their ids and in jobs, with and without a confirmation. */
+@Tag("slow")
+@SuppressWarnings("NullAway.Init") // Set before the first test.
+class SagaRetriesTest {
+    private static final String RULES = """
+            public final class Club implements Business {
+                record Token(@Secret @Nullable String value) {}
+                static void earn(String id) { db.update($.Member, id, $.Member.points.plus(10)); }
+                static void reserve(String id) {
+                    db.update($.Member, id, $.Member.reserved.plus(1));
+                    undo(() -> db.update($.Member, id, $.Member.reserved.minus(1)));
+                }
+                static void ship(String id) {
+                    if (!db.get($.Member, id).open()) throw new IllegalStateException("the warehouse is closed");
+                }
+
+                final Rule plain = on($.Member.plain, m -> {
+                    earn(m.id());
+                    var token = step("login", Token.class, key -> new Token(key));
+                    reserve(m.id());
+                    ship(m.id());
+                    step("use", Integer.class, key -> token.value().length());
+                }).retry(Retry.never());
+                final Rule told = on($.Member.told, m -> {
+                    earn(m.id());
+                    send($.Member.held, m);
+                    undo(() -> send($.Member.released, m));
+                    ship(m.id());
+                }).retry(Retry.never());
+                final Rule forked = on($.Member.forked, m -> {
+                    all(List.of(1, 2), atOnce(2).undoWithParent(), n -> {
+                        if (m.id().startsWith("earns")) earn(m.id());
+                        reserve(m.id());
+                    });
+                    ship(m.id());
+                }).retry(Retry.never());
+                final Rule asked = on($.Member.asked, m -> {
+                    reserve(m.id());
+                    send($.Member.order, new Member.Order(m.id()));
+                }).retry(Retry.never());
+                final Rule order = on($.Member.order, m -> {
+                    earn(m.id());
+                    ship(m.id());
+                    return m;
+                }).retry(Retry.never());
+            }""";
+
+    @TempDir
+    static Path folder;
+
+    private static Stage stage;
+    private static Operator operator;
+
+    @BeforeAll
+    static void start() throws IOException, InterruptedException {
+        var club = Sources.of("club", "Club").type("club.Member", """
+                        @Noun public record Member(String id, long points, long reserved, boolean open) {
+                            @Verb({"plain", "told", "held", "released", "forked", "asked"}) public record Job(String id) {}
+                            @Verb(value = "order", reply = Order.class) public record Order(String id) {}
+                        }""").type("club.Club", RULES);
+        stage = new Stage(folder, club.jar(folder), "kontor.shards = 8");
+        operator = stage.operator();
+    }
+
+    @AfterAll
+    static void stop() {
+        stage.close();
+    }
+
+    /** Returns a run that has failed and compensated, and whose retry can succeed. */
+    private static String failed(String verb, String id) {
+        operator.write("POST", "/db/Member", "{'id':'" + id + "','points':0,'reserved':0,'open':false}");
+        var run = operator.send("Member." + verb, "{'id':'" + id + "'}");
+        operator.awaitState(run, "failed");
+        operator.write("PATCH", "/db/Member/" + id, "{'open':true}");
+        return run;
+    }
+
+    private static String command(String... arguments) {
+        return kontor(Stream.concat(Stream.of(arguments), Stream.of("--url", operator.url()))
+                        .toArray(String[]::new))
+                .toString();
+    }
+
+    private static List<Long> pointsAndStockAfter(String run, String id) {
+        operator.awaitState(run, "completed");
+        var member = operator.get("/db/Member/" + id).path("state");
+        return List.of(member.path("points").asLong(), member.path("reserved").asLong());
+    }
+
+    @Test
+    void aJobKeepsAWriteAndAStepWithItsSecretAndItsDryRunSaysSo() {
+        var run = failed("plain", "a");
+
+        assertThat(command("retry", "--rule", "Club.plain", "--state", "failed", "--dry-run"))
+                .contains("a retry keeps: step 0 (update Member), step 1 (step login)");
+        command("retry", "--rule", "Club.plain", "--state", "failed", "--yes");
+
+        assertThat(pointsAndStockAfter(run, "a")).containsExactly(10L, 1L);
+    }
+
+    @Test
+    void anEffectInDoubtIsNamedAndNeedsAConfirmationAlsoInAJob() {
+        var run = failed("told", "b");
+
+        assertThat(command("runs", run)).containsSubsequence("a retry needs --effects for", "step 0 (update Member)");
+        assertThat(command("retry", run)).contains("KON-5112", "step 0 (update Member)");
+        assertThat(command("retry", run, "--effects", "skip")).contains("expected keep, repeat or repeat-all");
+        var job = operator.write("POST", "/jobs?operation=retry&rule=Club.told", "");
+        var skipped = await(
+                () -> operator.get("/jobs/" + job.path("id").asText() + "/skipped")
+                        .path("items"),
+                items -> !items.isEmpty());
+        assertThat(skipped.toString()).contains(run, "KON-5112", "step 0 (update Member)");
+        await(() -> operator.get("/jobs/" + job.path("id").asText()), one -> one.hasNonNull("endedAt"));
+
+        command("retry", "--rule", "Club.told", "--effects", "keep", "--yes");
+
+        assertThat(pointsAndStockAfter(run, "b")).containsExactly(10L, 0L);
+    }
+
+    @Test
+    void branchesThatWereReversedWholeBeginAgainWithoutAQuestion() {
+        var run = failed("forked", "c");
+
+        operator.write("POST", "/runs/" + run + "/retry", "");
+
+        assertThat(pointsAndStockAfter(run, "c")).containsExactly(0L, 2L);
+    }
+
+    @Test
+    void theEffectsOfBranchesCanOnlyBeRepeatedAndOnlyOnRequest() {
+        var run = failed("forked", "earns");
+
+        assertThat(command("retry", run, "--effects", "keep")).contains("KON-5112", "(update Member) of run ");
+        command("retry", run, "--effects", "repeat");
+
+        assertThat(pointsAndStockAfter(run, "earns")).containsExactly(40L, 2L);
+    }
+
+    @Test
+    void soAreThoseOfACommandThatHasFailedHalfway() {
+        var run = failed("asked", "d");
+
+        var refusal = operator.call("POST", "/runs/" + run + "/retry", "");
+
+        assertThat(refusal.path("status").asInt()).isEqualTo(409);
+        assertThat(refusal.path("detail").asText()).contains("step 0 (update Member) of run ");
+    }
+}

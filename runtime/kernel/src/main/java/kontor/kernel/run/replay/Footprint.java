@@ -1,0 +1,163 @@
+package kontor.kernel.run.replay;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import kontor.kernel.entity.TransactionPart;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.Shape;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a step has changed, as far as its record tells.
+ *
+ * @param nouns the nouns of its entities, or the noun of its message
+ * @param cells the data that it has written
+ * @param startsRules whether other rules may have continued its work
+ */
+record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean startsRules) {
+    private static final Set<String> READING_CONNECTORS = Set.of("ai", "keys", "rates");
+    private static final Set<String> READING_CALLS = Set.of(
+            "email.link",
+            "fetch.download",
+            "stripe.accountStatus",
+            "stripe.createAccountLink",
+            "stripe.hasPaymentMethod",
+            "stripe.paymentStatus",
+            "stripe.refundStatus");
+    private static final Set<String> READING_METHODS = Set.of("GET", "HEAD");
+    private static final Set<String> IRREVERSIBLE_NOUNS = Set.of("Analytics", "Email", "Slack");
+    private static final Set<String> ABSOLUTE_CHANGES = Set.of("set", "clear");
+
+    enum Sort {
+        WRITE,
+        MESSAGE,
+        /** A call of a connector, or a business's own code. Neither can write an entity. */
+        OUTSIDE,
+        /** Such as an email. */
+        IRREVERSIBLE,
+        /** Branches or rows, whose effects are in their own records. */
+        CHILDREN
+    }
+
+    /**
+     * A field of an entity, or the whole entity if the field is null.
+     *
+     * @param adds whether the same change has a further effect when it is made again
+     */
+    record Cell(String noun, String id, @Nullable String field, boolean adds) {
+        boolean overlaps(Cell other) {
+            return noun.equals(other.noun)
+                    && id.equals(other.id)
+                    && (field == null || other.field == null || field.equals(other.field));
+        }
+
+        boolean isIn(List<Cell> cells) {
+            return cells.stream().anyMatch(this::overlaps);
+        }
+
+        private boolean startsRules(Model model) {
+            return Stream.of("created", "updated", "deleted")
+                            .filter(word -> field == null || word.equals("updated"))
+                            .anyMatch(word -> model.isHeard(noun + "." + word))
+                    || model.triggers(noun).stream()
+                            .anyMatch(
+                                    trigger -> field == null || trigger.field().equals(field));
+        }
+    }
+
+    /** Returns null for a step that has had no effect, and for one that is meant to be made again, such as a question to a person. */
+    static @Nullable Footprint of(StepRecord step, Model model) {
+        var kind = StepKind.of(step);
+        if (kind == StepKind.EACH || kind == StepKind.ALL || kind == StepKind.FIRST) {
+            return of(Sort.CHILDREN);
+        }
+        if (!(step.outcome() instanceof Outcome.Done(var result))) {
+            return kind == StepKind.ASK ? of(Sort.CHILDREN) : null;
+        }
+        return switch (kind) {
+            case CREATE, UPSERT, UPDATE, DELETE, TRY_UPDATE -> write(step, result, model);
+            case TRANSACTION ->
+                write(TransactionPart.in(step.request()).stream().flatMap(Footprint::cells), model);
+            case SEND, ASK -> message(step.target(), model);
+            case CALL -> reads(step) ? null : of(Sort.OUTSIDE);
+            case STEP, SQL -> of(Sort.OUTSIDE);
+            case FORGET -> of(Sort.IRREVERSIBLE);
+            default -> null;
+        };
+    }
+
+    private static Footprint of(Sort sort) {
+        return new Footprint(sort, List.of(), List.of(), false);
+    }
+
+    private static boolean reads(StepRecord call) {
+        return READING_CONNECTORS.contains(call.target().split("\\.", 2)[0])
+                || READING_CALLS.contains(call.target())
+                || (call.target().equals("fetch.fetch")
+                        && READING_METHODS.contains(
+                                call.request().path("method").asText()));
+    }
+
+    private static @Nullable Footprint message(String type, Model model) {
+        var noun = type.split("\\.", 2)[0];
+        var verb = model.verb(type);
+        if (verb != null && isTask(noun, verb.shape())) {
+            return null;
+        }
+        boolean isFinal = verb != null && verb.shape().isBuiltIn() && IRREVERSIBLE_NOUNS.contains(noun);
+        return new Footprint(isFinal ? Sort.IRREVERSIBLE : Sort.MESSAGE, List.of(noun), List.of(), !isFinal);
+    }
+
+    private static boolean isTask(String noun, Shape.Struct shape) {
+        return noun.equals("Task") && shape.isBuiltIn();
+    }
+
+    private static @Nullable Footprint write(StepRecord step, JsonNode result, Model model) {
+        var target = step.target().split("/", 2);
+        var noun = model.noun(target[0]);
+        if (noun != null && isTask(noun.name(), noun.shape())) {
+            return null;
+        }
+        // A step that stands for an earlier one has the id of that one only in its result.
+        var id = result.hasNonNull("id") ? result.get("id").asText() : target[target.length - 1];
+        var value = StepKind.TRY_UPDATE.is(step) ? step.request().path("changes") : step.request();
+        return write(cells(target[0], id, value, StepKind.CREATE.is(step)), model);
+    }
+
+    private static @Nullable Footprint write(Stream<Cell> written, Model model) {
+        var cells = written.toList();
+        return cells.isEmpty()
+                ? null
+                : new Footprint(
+                        Sort.WRITE,
+                        cells.stream().map(Cell::noun).distinct().toList(),
+                        cells,
+                        cells.stream().anyMatch(cell -> cell.startsRules(model)));
+    }
+
+    private static Stream<Cell> cells(TransactionPart part) {
+        return part.kind() == TransactionPart.Kind.REQUIRE
+                ? Stream.empty()
+                : cells(part.noun(), part.id(), part.value(), part.kind() == TransactionPart.Kind.CREATE);
+    }
+
+    private static Stream<Cell> cells(String noun, String id, JsonNode value, boolean creates) {
+        return value.isArray()
+                ? value.valueStream()
+                        .map(change -> new Cell(
+                                noun,
+                                id,
+                                change.path("field").asText(),
+                                !ABSOLUTE_CHANGES.contains(change.path("kind").asText())))
+                : Stream.of(new Cell(noun, id, null, creates));
+    }
+
+    boolean sharesNounWith(Footprint other) {
+        return nouns.stream().anyMatch(other.nouns::contains);
+    }
+}

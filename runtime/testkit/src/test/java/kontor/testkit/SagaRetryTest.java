@@ -1,0 +1,264 @@
+package kontor.testkit;
+
+import static kontor.kernel.port.Futures.await;
+import static kontor.sdk.Do.*;
+import static kontor.testkit.FlowStage.tell;
+import static kontor.testkit.FlowStage.withCrashAtEveryStep;
+import static kontor.testkit.FlowStage.withoutCrash;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Objects;
+import kontor.kernel.port.Gateway.Effects;
+import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.run.RunState;
+import kontor.sdk.Business;
+import kontor.sdk.Retry;
+import kontor.sdk.Rule;
+import kontor.sdk.builtin.Email;
+import kontor.sdk.words.Verb;
+import kontor.testkit.words.$;
+import kontor.testkit.words.Bell;
+import kontor.testkit.words.Tally;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The retry of a compensated run repeats what was reversed, keeps what was not, and asks where it cannot tell. */
+@Tag("slow")
+class SagaRetryTest {
+    private static void reserve() {
+        db.upsert($.Tally, "t", $.Tally.taken.plus(1));
+        undo(() -> db.update($.Tally, "t", $.Tally.taken.minus(1)));
+    }
+
+    static final class Shop implements Business {
+        final Rule earns = on($.Tally.hit, hit -> {
+                    db.upsert($.Tally, "t", $.Tally.late.plus(10));
+                    tell("audit");
+                    step("crm", Long.class, key -> hit.number());
+                    var bell = db.create($.Bell, new Bell(null, 1, true));
+                    send($.Email.send, Email.Mail.text("ada@example.com", "Thanks", "Your bell is " + bell.id()));
+                    reserve();
+                    tell("pack");
+                    tell("ship");
+                })
+                .retry(Retry.never());
+
+        final Rule books = on($.Tally.dozed, _ -> {
+                    db.upsert($.Tally, "t", $.Tally.late.plus(10));
+                    tell("flight");
+                    step("insure", Integer.class, key -> 1);
+                    tell("hotel");
+                    undo(() -> tell("cancel"));
+                    tell("ship");
+                })
+                .retry(Retry.never());
+
+        final Rule readsFirst = on($.Tally.echoed, _ -> {
+                    long late = db.upsert($.Tally, "t", $.Tally.taken.plus(1)).late();
+                    undo(() -> db.update($.Tally, "t", $.Tally.taken.minus(1)));
+                    db.update($.Tally, "t", $.Tally.late.to(late + 10));
+                    tell("ship");
+                })
+                .retry(Retry.never());
+
+        final Rule addsTwice = on($.Tally.listened, _ -> {
+                    reserve();
+                    db.update($.Tally, "t", $.Tally.taken.plus(5));
+                    tell("ship");
+                })
+                .retry(Retry.never());
+    }
+
+    static final class Loops implements Business {
+        final Rule registersFirst = on($.Tally.hit, _ -> {
+                    var items = List.of("a", "b");
+                    undo(() -> items.forEach(item -> tell("release " + item)));
+                    items.forEach(item -> tell("reserve " + item));
+                    tell("ship");
+                })
+                .retry(Retry.never());
+
+        final Rule inTransaction = on($.Tally.dozed, _ -> {
+                    db.atomically(tx -> {
+                        tx.upsert($.Tally, "t", $.Tally.late.plus(10));
+                        tx.upsert($.Tally, "u", $.Tally.taken.plus(1));
+                    });
+                    undo(() -> db.update($.Tally, "u", $.Tally.taken.minus(1)));
+                    tell("ship");
+                })
+                .retry(Retry.never());
+
+        final Rule charges = on($.Tally.echoed, _ -> {
+                    db.upsert($.Tally, "t", $.Tally.slept.to(1L));
+                    undo(() -> db.update($.Tally, "t", $.Tally.slept.to(2L)));
+                    tell("charge");
+                    tell("ship");
+                })
+                .retry(Retry.never());
+
+        final Rule holds = on($.Tally.listened, _ -> {
+                    reserve();
+                    tell("hold");
+                    undo(() -> tell("release"));
+                    db.update($.Tally, "t", $.Tally.late.plus(10));
+                    tell("ship");
+                })
+                .retry(Retry.never());
+
+        final Rule refunds = on($.Tally.slept.becomes(2L), _ -> tell("refund"));
+    }
+
+    private static void failOnce(FlowStage stage, Verb<Tally.Hit> verb) {
+        stage.downFor = "ship";
+        stage.send("m", verb, new Tally.Hit("t", "", 0));
+        assertThat(stage.states("m")).containsExactly(RunState.FAILED);
+        stage.downFor = null;
+    }
+
+    private static long field(FlowStage stage, String name) {
+        return await(stage.store.entity("Tally", "t"))
+                .orElseThrow()
+                .state()
+                .path(name)
+                .asLong();
+    }
+
+    private static void assertItAsks(FlowStage stage, String step) {
+        stage.operate("m", Operation.RETRY);
+        var error = Objects.requireNonNull(stage.run("m").error());
+        assertThat(error.code()).isEqualTo("KON-5112");
+        assertThat(error.detail()).contains(step, "--effects keep");
+    }
+
+    private static void assertEarnedOnce(FlowStage stage) {
+        assertThat(stage.states("m")).containsExactly(RunState.COMPLETED);
+        assertThat(stage.accepted).containsExactly("audit", "pack", "ship");
+        assertThat(List.of(field(stage, "late"), field(stage, "taken"))).containsExactly(10L, 1L);
+        var types = await(stage.store.messagesAfter(0, 100)).stream()
+                .map(one -> one.message().type());
+        assertThat(types).containsOnlyOnce("Email.send", "Bell.created");
+    }
+
+    @Test
+    void whatNoUndoHasReachedIsNotRepeated() {
+        withCrashAtEveryStep(Shop.class, stage -> {
+            failOnce(stage, $.Tally.hit);
+            stage.operate("m", Operation.RETRY);
+
+            assertEarnedOnce(stage);
+        });
+    }
+
+    @Test
+    void anEffectStaysKeptAfterARetryThatHasFailedBeforeIt() {
+        withoutCrash(Loops.class, stage -> {
+            failOnce(stage, $.Tally.listened);
+            stage.downFor = "hold";
+            stage.operate("m", Operation.RETRY);
+            stage.downFor = null;
+            stage.operate("m", Operation.RETRY);
+
+            assertThat(stage.states("m")).containsExactly(RunState.COMPLETED);
+            assertThat(field(stage, "late")).isEqualTo(10);
+        });
+    }
+
+    @Test
+    void soItIsAfterSeveralCompensations() {
+        withoutCrash(Shop.class, stage -> {
+            failOnce(stage, $.Tally.hit);
+            stage.downFor = "ship";
+            stage.operate("m", Operation.RETRY);
+            stage.operate("m", Operation.RETRY);
+            stage.downFor = null;
+            stage.operate("m", Operation.RETRY);
+
+            assertEarnedOnce(stage);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            KEEP       | 10 | flight hotel cancel hotel ship
+            REPEAT     | 10 | flight hotel cancel flight hotel ship
+            REPEAT_ALL | 20 | flight hotel cancel flight hotel ship
+            """)
+    void anOperatorDecidesAboutACallThatTheUndoMayHaveReversed(Effects effects, long points, String calls) {
+        withoutCrash(Shop.class, stage -> {
+            failOnce(stage, $.Tally.dozed);
+            if (effects != Effects.REPEAT_ALL) {
+                assertItAsks(stage, "step 1 (call partner.tell)");
+            }
+            stage.retry("m", effects);
+
+            assertThat(String.join(" ", stage.accepted)).isEqualTo(calls);
+            assertThat(field(stage, "late")).isEqualTo(points);
+        });
+    }
+
+    @Test
+    void aConfirmationHoldsThroughACrashAndOnlyUntilTheNextCompensation() {
+        withCrashAtEveryStep(Shop.class, stage -> {
+            failOnce(stage, $.Tally.dozed);
+            stage.downFor = "ship";
+            stage.retry("m", Effects.KEEP);
+            assertThat(stage.accepted).containsExactly("flight", "hotel", "cancel", "hotel", "cancel");
+
+            assertItAsks(stage, "call partner.tell");
+        });
+    }
+
+    @Test
+    void aWriteThatStandsIsNotRepeatedWithTheValueThatItHasLeft() {
+        withoutCrash(Shop.class, stage -> {
+            failOnce(stage, $.Tally.echoed);
+            assertItAsks(stage, "step 2 (update Tally) was not reversed");
+            stage.retry("m", Effects.KEEP);
+
+            assertThat(List.of(field(stage, "late"), field(stage, "taken"))).containsExactly(10L, 1L);
+        });
+    }
+
+    @Test
+    void oneSubtractionAnswersOnlyTheAdditionBesideItsUndo() {
+        withoutCrash(Shop.class, stage -> {
+            failOnce(stage, $.Tally.listened);
+
+            assertItAsks(stage, "step 2 (update Tally)");
+            assertThat(field(stage, "taken")).isEqualTo(6);
+        });
+    }
+
+    @Test
+    void anUndoMayComeBeforeTheStepsThatItReverses() {
+        withoutCrash(Loops.class, stage -> {
+            failOnce(stage, $.Tally.hit);
+            stage.operate("m", Operation.RETRY);
+
+            assertThat(stage.accepted).endsWith("release b", "reserve a", "reserve b", "ship");
+        });
+    }
+
+    @Test
+    void aTransactionThatWasReversedInPartNeedsAConfirmation() {
+        withoutCrash(Loops.class, stage -> {
+            failOnce(stage, $.Tally.dozed);
+
+            assertItAsks(stage, "step 0 (atomically)");
+            assertThat(field(stage, "late")).isEqualTo(10);
+        });
+    }
+
+    @Test
+    void aChargeIsNotTakenForPaidIfTheUndoHasStartedARuleThatMayHaveRefundedIt() {
+        withoutCrash(Loops.class, stage -> {
+            failOnce(stage, $.Tally.echoed);
+
+            assertItAsks(stage, "step 2 (call partner.tell)");
+            assertThat(stage.accepted).containsExactly("charge", "refund");
+        });
+    }
+}
