@@ -1,8 +1,10 @@
 package kontor.pekko;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityInput;
 import kontor.kernel.entity.EntityMachine;
 import kontor.kernel.entity.EntityState;
@@ -22,24 +24,22 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
-import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.EventAdapter;
+import org.apache.pekko.persistence.typed.EventSeq;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An entity as an event-sourced actor, whose row is its snapshot. It carries out what its {@link EntityMachine} decides. */
-final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, EntityState> {
+/** The actor of an entity. It carries out what its {@link EntityMachine} decides. */
+final class EntityActor extends EventSourcedEntity<Routed> {
     private static final Logger LOG = LoggerFactory.getLogger(EntityActor.class);
 
     /** The idle timeout of an entity that has received only one step, as most have during an {@code each}. */
@@ -58,6 +58,9 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
 
     /** The store's erasure count before this entity was loaded; -1 if the noun has no personal data. */
     private final long erasures;
+
+    /** The write whose event is being persisted. */
+    private @Nullable Stored persisting;
 
     private MachineHost current;
     private int steps;
@@ -79,9 +82,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
             String id,
             EntityWrites writes,
             EntityState withoutRow) {
-        super(
-                PersistenceId.ofUniqueId("entity|" + noun.name() + "|" + id),
-                SupervisorStrategy.restartWithBackoff(Duration.ofMillis(100), Duration.ofSeconds(5), 0.2));
+        super(noun, id);
         this.context = context;
         this.sharding = sharding;
         this.node = node;
@@ -113,31 +114,37 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
     }
 
     @Override
-    public String journalPluginId() {
-        return "kontor.journal";
-    }
-
-    @Override
-    public String snapshotPluginId() {
-        return "kontor.snapshots";
-    }
-
-    @Override
     public EntityState emptyState() {
         return withoutRow;
     }
 
+    /** The journal stores an event together with its row and the messages that it causes, in the log of the shard. */
     @Override
-    public EventHandler<EntityState, Incarnation.Entry> eventHandler() {
-        return (state, entry) -> entry.stored().after();
+    public EventAdapter<EntityEvent, ?> eventAdapter() {
+        return new EventAdapter<EntityEvent, Object>() {
+            @Override
+            public Object toJournal(EntityEvent event) {
+                return new Incarnation.Entry(shard.incarnation(), Objects.requireNonNull(persisting));
+            }
+
+            @Override
+            public String manifest(EntityEvent event) {
+                return "";
+            }
+
+            @Override
+            public EventSeq<EntityEvent> fromJournal(Object event, String manifest) {
+                return EventSeq.single((EntityEvent) event);
+            }
+        };
     }
 
     @Override
-    public CommandHandler<Routed, Incarnation.Entry, EntityState> commandHandler() {
+    public CommandHandler<Routed, EntityEvent, EntityState> commandHandler() {
         return this::handle;
     }
 
-    private Effect<Incarnation.Entry, EntityState> handle(EntityState state, Routed message) {
+    private Effect<EntityEvent, EntityState> handle(EntityState state, Routed message) {
         switch (message) {
             case Routed.ForEntity request when isOutdated() -> handOver(request);
             case Routed.Step(var request, var replyTo) -> step(request, replyTo);
@@ -274,23 +281,23 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
             machine.handle(input, node.clock().instant());
         }
 
-        Effect<Incarnation.Entry, EntityState> effect() {
+        Effect<EntityEvent, EntityState> effect() {
             var stored = write;
             write = null;
             if (stored == null) {
                 return stopped ? Effect().stop() : Effect().none();
             }
-            return Effect()
-                    .persist(new Incarnation.Entry(shard.incarnation(), stored))
-                    .thenRun(() -> {
-                        handle(new EntityInput.Written());
-                        if (machine.isSpent()) {
-                            passivate();
-                        }
-                        if (write != null || stopped) {
-                            context.getSelf().tell(new Continue());
-                        }
-                    });
+            persisting = stored;
+            return Effect().persist(stored.event()).thenRun(() -> {
+                persisting = null;
+                handle(new EntityInput.Written());
+                if (machine.isSpent()) {
+                    passivate();
+                }
+                if (write != null || stopped) {
+                    context.getSelf().tell(new Continue());
+                }
+            });
         }
 
         @Override

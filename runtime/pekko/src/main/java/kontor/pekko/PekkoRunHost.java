@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
@@ -13,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.guard.Brake;
-import kontor.kernel.guard.StackTraces;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
@@ -23,13 +23,11 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Meters.Called;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Tracing;
-import kontor.kernel.run.AttemptTimeout;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.Provisions;
 import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.Suspension;
-import kontor.kernel.run.RunTrace;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
@@ -39,12 +37,14 @@ import kontor.kernel.shard.EntityCalls;
 import kontor.kernel.shard.PausedRules;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.pekko.Attempt.Course;
+import kontor.pekko.Attempt.Work;
 import kontor.pekko.LocalShards.LocalShard;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import org.jspecify.annotations.Nullable;
+import org.apache.pekko.actor.typed.ActorRef;
 
-/** Carries out a run's requests through its shard actor, the entities and the connectors. */
+/** Carries out the requests of a rule's body on its thread, through the shard actor, the entities and the connectors. */
 final class PekkoRunHost implements RunHost {
     /** The role of the nodes that know transactions and conditional writes. */
     static final String TRANSACTIONS_ROLE = "transactions";
@@ -52,64 +52,53 @@ final class PekkoRunHost implements RunHost {
     private static final Progress NOTHING = new Progress(List.of(), List.of());
 
     private final NodeContext node;
-    private final RunExecutor runs;
-    private final RunExecutor.Execution execution;
     private final LocalShard localShard;
+    private final ActorRef<RuleBehavior.Command> rule;
+    private final Attempt attempt;
     private final RunTraces traces;
+    private final ParentReads parents;
     private Ticket ticket;
     private Model model;
 
-    /** The timeout that has passed while the attempt finishes its step. */
-    private volatile @Nullable AttemptTimeout expired;
-
     PekkoRunHost(
             NodeContext node,
-            RunExecutor runs,
-            RunExecutor.Execution execution,
+            LocalShard localShard,
+            ActorRef<RuleBehavior.Command> rule,
+            Attempt attempt,
             Ticket ticket,
-            RunTrace trace,
-            LocalShard localShard) {
-        this.traces = new RunTraces(
-                node.status().meters().spans(), trace, node.clock().instant());
+            RunTraces traces,
+            ParentReads parents) {
         this.node = node;
-        this.runs = runs;
-        this.execution = execution;
         this.localShard = localShard;
+        this.rule = rule;
+        this.attempt = attempt;
         this.ticket = ticket;
+        this.traces = traces;
+        this.parents = parents;
         this.model = node.model();
     }
 
     /** Runs the rule's body on the calling thread, which belongs to it from now on. */
     void executeToItsEnd() {
         try {
-            execute();
+            if (!attempt.isOver()) {
+                execute();
+            }
         } catch (Throwable e) {
             // Thrown outside the body, as when no memory is left to record its end. Its subject must not wait for ever.
-            if (!execution.over) {
-                endNow(new End.Threw(Code.RULE_THREW, Thrown.describe(e)));
+            if (!attempt.isOver()) {
+                tellEnd(NOTHING, new End.Threw(Code.RULE_THREW, Thrown.describe(e)));
             }
         }
     }
 
-    /** Ends an attempt whose body does not come to its next step. */
-    void endStalled(End end) {
-        endNow(end);
-        runs.leave(execution);
-    }
-
-    private void endNow(End end) {
-        execution.end();
+    private void tellEnd(Progress progress, End end) {
         traces.ended(end);
-        localShard.tell(new ShardCommand.Finish(execution.run, execution.token, NOTHING, end));
-        runs.forget(execution.run, execution.token);
+        tell(new ShardCommand.Finish(attempt.run(), attempt.token(), progress, end));
     }
 
-    /** Cancels a run whose body does not come to its next step. */
-    void cancelStalled() {
-        traces.cancelled();
-        localShard.tell(new ShardCommand.Cancelled(execution.run, execution.token, NOTHING));
-        runs.forget(execution.run, execution.token);
-        runs.leave(execution);
+    private void tell(ShardCommand report) {
+        rule.tell(new RuleBehavior.BodyEnded(attempt, report));
     }
 
     /** Never returns. */
@@ -125,41 +114,9 @@ final class PekkoRunHost implements RunHost {
     private void followDeployment(Progress progress) {
         if (!node.models().isCurrent(model)) {
             record(progress);
-            var stored = await(store().parked(execution.run)).orElseThrow();
+            var stored = await(store().parked(attempt.run())).orElseThrow();
             ticket = new Ticket(stored.run(), ticket.message(), stored.steps(), ticket.first(), ticket.interrupted());
             execute();
-        }
-    }
-
-    /** Ends the attempt if it executes for longer than this. */
-    void limit(Duration limit) {
-        var timeout = AttemptTimeout.of(limit, ticket, model);
-        after(limit, timeout.finishesStep() ? () -> windDown(timeout) : () -> timeOut(timeout));
-    }
-
-    private void after(Duration delay, Runnable action) {
-        execution.timeout = node.system()
-                .scheduler()
-                .scheduleOnce(delay, action, node.system().executionContext());
-    }
-
-    private void windDown(AttemptTimeout timeout) {
-        expired = timeout;
-        execution.interruptBody();
-        var _ = runs.callInFlight(execution).thenRun(() -> after(AttemptTimeout.GRACE, () -> timeOut(timeout)));
-    }
-
-    private void timeOut(AttemptTimeout timeout) {
-        if (!execution.over) {
-            execution.end();
-            var thread = execution.thread;
-            var end = timeout.abandonedAt(thread == null ? null : StackTraces.ofThread(thread.getStackTrace()));
-            traces.ended(end);
-            runs.leave(execution);
-            var _ = runs.callEnded(execution).thenRun(() -> {
-                localShard.tell(new ShardCommand.Finish(execution.run, execution.token, NOTHING, end));
-                runs.forget(execution.run, execution.token);
-            });
         }
     }
 
@@ -202,7 +159,7 @@ final class PekkoRunHost implements RunHost {
     /** Must precede any effect that leaves the shard. An attempt that ends while it waits never gets past this call. */
     private void awaitDurable() {
         await(localShard.incarnation().durable());
-        if (execution.over) {
+        if (attempt.isOver()) {
             abandon();
         }
     }
@@ -246,22 +203,20 @@ final class PekkoRunHost implements RunHost {
     }
 
     @Override
-    @SuppressWarnings("NonAtomicVolatileUpdate") // Only this thread counts.
     public void checkpoint(Progress progress) {
-        execution.steps++;
+        attempt.beginStep();
         // A flag that the author's code has left would close the sockets and files that the step uses.
         Thread.interrupted();
         // The wait would count against a rule's timeout.
-        if (execution.timeout == null) {
+        if (attempt.timeout() == null) {
             node.takeover().giveWay();
         }
-        if (!runs.isOpen() || execution.over) {
+        if (attempt.isOver()) {
             abandon();
         }
-        if (execution.cancelled) {
+        if (attempt.course() == Course.CANCEL) {
             traces.cancelled();
-            localShard.tell(new ShardCommand.Cancelled(execution.run, execution.token, progress));
-            runs.forget(execution.run, execution.token);
+            tell(new ShardCommand.Cancelled(attempt.run(), attempt.token(), progress));
             abandon();
         }
         if (isHeld()) {
@@ -277,13 +232,13 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public boolean isStopping() {
-        return execution.stopping || expired != null;
+        return attempt.course() == Course.WIND_DOWN || attempt.expired() != null;
     }
 
     @Override
     public void record(Progress progress) {
-        var placed = execution.record();
-        localShard.tell(new ShardCommand.Record(execution.run, execution.token, progress));
+        var placed = attempt.record();
+        localShard.tell(new ShardCommand.Record(attempt.run(), attempt.token(), progress));
         placed.join();
         if (progress.choice() != null) {
             RunTraces.chose(ticket.run(), progress.choice().release());
@@ -293,26 +248,23 @@ final class PekkoRunHost implements RunHost {
     @Override
     public void suspend(Progress progress, Suspension reason) {
         traces.suspended(reason);
-        localShard.tell(new ShardCommand.Suspend(execution.run, execution.token, progress, reason));
-        runs.forget(execution.run, execution.token);
+        tell(new ShardCommand.Suspend(attempt.run(), attempt.token(), progress, reason));
         abandon();
     }
 
     @Override
     public void finish(Progress progress, End end) {
-        var timeout = expired;
+        var timeout = attempt.expired();
         report(progress, timeout == null ? end : timeout.endOf(end));
     }
 
     private void report(Progress progress, End end) {
-        if (!execution.over) {
+        if (!attempt.isOver()) {
             // The answer to its last step may already use the names of the new release.
             if (!(end instanceof End.Unreachable || end instanceof End.Undone)) {
                 followDeployment(progress);
             }
-            traces.ended(end);
-            localShard.tell(new ShardCommand.Finish(execution.run, execution.token, progress, end));
-            runs.forget(execution.run, execution.token);
+            tellEnd(progress, end);
         }
         abandon();
     }
@@ -331,13 +283,12 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public Outcome reply(int step) {
-        return execution.reply(step).join();
+        return attempt.reply(step).join();
     }
 
     @Override
     public boolean repliesSoon(int step) {
-        return execution
-                .reply(step)
+        return attempt.reply(step)
                 .thenApply(_ -> true)
                 .completeOnTimeout(false, node.settings().patience().toMillis(), TimeUnit.MILLISECONDS)
                 .join();
@@ -345,7 +296,7 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public CompletionStage<Optional<ActiveRun>> parent(EachPage page) {
-        return runs.parent(page);
+        return parents.of(page);
     }
 
     @Override
@@ -355,8 +306,8 @@ final class PekkoRunHost implements RunHost {
             awaitDurable();
         }
         var begun = begin(request);
-        execution.entityCall = begun;
-        if (execution.over) {
+        attempt.begin(new Work.Request(begun));
+        if (attempt.isOver()) {
             abandon();
         }
         var call = new EntityCall(node, model, localShard, begun.request());
@@ -384,8 +335,8 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public void transact(Progress progress, TransactionMove move) {
-        var placed = execution.record();
-        localShard.tell(new ShardCommand.Transact(execution.run, execution.token, progress, move));
+        var placed = attempt.record();
+        localShard.tell(new ShardCommand.Transact(attempt.run(), attempt.token(), progress, move));
         placed.join();
     }
 
@@ -437,9 +388,10 @@ final class PekkoRunHost implements RunHost {
             throw new KontorException(Code.CALL_IN_STAGING, refusal);
         }
         beforeCall();
-        var call = runs.registerCall(execution.run);
+        var call = new CompletableFuture<Void>();
+        attempt.begin(new Work.Call(call, null));
         // The attempt may have ended before its call was registered.
-        if (execution.over) {
+        if (attempt.isOver()) {
             call.complete(null);
             abandon();
         }
@@ -457,21 +409,21 @@ final class PekkoRunHost implements RunHost {
             return new OwnCode.Ending.Faulty(Code.CALL_IN_STAGING.id(), refusal);
         }
         beforeCall();
-        var body = new BodyThread(code, runs.registerCall(execution.run));
-        execution.body = body;
+        var call = new CompletableFuture<Void>();
+        var body = new BodyThread(code, call);
+        attempt.begin(new Work.Call(call, body));
         // The attempt may have ended before its body was registered.
-        if (execution.over || execution.cancelled || expired != null) {
+        if (attempt.isOver() || attempt.course() == Course.CANCEL || attempt.expired() != null) {
             body.interrupt();
         }
         long began = System.nanoTime();
         var from = clock();
         var ending = body.await();
-        execution.body = null;
         report(code, ending, from, System.nanoTime() - began);
-        if (execution.over || (execution.cancelled && !(ending instanceof OwnCode.Ending.Returned))) {
+        if (attempt.isOver() || (attempt.course() == Course.CANCEL && !(ending instanceof OwnCode.Ending.Returned))) {
             checkpoint(NOTHING);
         }
-        var timeout = expired;
+        var timeout = attempt.expired();
         if (timeout != null && !(ending instanceof OwnCode.Ending.Returned)) {
             report(NOTHING, timeout.abandoned());
         }

@@ -60,7 +60,7 @@ final class ShardActor {
     private final ActorRef<Routed> self;
     private final Incarnation incarnation;
     private final LocalEntities entities;
-    private final RunExecutor runs;
+    private final RuleActors rules;
     private final ShardDriver driver;
     private final WaitSearches searches;
     private final RecoveredCommits recovered;
@@ -121,7 +121,7 @@ final class ShardActor {
         incarnation.reserved().recover(snapshot);
         this.entities = new LocalEntities(entities);
         var localShard = new LocalShard(incarnation, shard, epoch, self, this.entities, fence);
-        this.runs = new RunExecutor(node, localShard);
+        this.rules = new RuleActors(context, node, localShard);
         this.scheduler = Adapter.toTyped(
                 Adapter.actorOf(context, Scheduler.props(shard, node, horizon, this::enqueue), "scheduler"));
         this.searches = new WaitSearches(snapshot.waiting());
@@ -175,6 +175,12 @@ final class ShardActor {
     private Behavior<Routed> receive(Routed message) {
         switch (message) {
             case Routed.Command routed -> handle(routed.command());
+            case RuleActors.Completed(var attempt, var report) -> {
+                rules.completed(attempt);
+                handle(report);
+            }
+            case RuleActors.Idle idle -> rules.stop(idle);
+            case RuleActors.Failed _ -> driver.abort();
             case Task(var action) -> action.run();
             case Routed.Submit(int _, var messages, var wait, var stamp, var replyTo) ->
                 submit(new ShardCommand.Submit(messages, wait.isPositive(), stamp, replyTo), wait);
@@ -183,7 +189,7 @@ final class ShardActor {
             case Routed.Watch watch -> watch(watch);
             case Routed.Operate operate ->
                 handle(new ShardCommand.OperateRun(
-                        operate.run(), operate.operation(), operate.by(), operate.replyTo()));
+                        operate.run(), operate.operation(), operate.by(), operate.effects(), operate.replyTo()));
             case Routed.Take take -> take.replyTo().tell(buckets.take(take.key(), take.rate(), System.nanoTime()));
             case Routed.Queues queues -> queues.replyTo().tell(driver.machine().flowFigures());
             case Routed.PlaceOf place ->
@@ -215,7 +221,7 @@ final class ShardActor {
     }
 
     private void answer(Routed.Ping ping) {
-        if (ping.replyTo() != null && runs.isOpen()) {
+        if (ping.replyTo() != null && rules.isOpen()) {
             ping.replyTo().tell(recovered.areApplied());
         }
     }
@@ -265,7 +271,7 @@ final class ShardActor {
         driver.handle(command, now);
         proceed();
         if (command instanceof ShardCommand.Nudge && !incarnation.isOver()) {
-            runs.look();
+            rules.nudge();
             var machine = driver.machine();
             node.status().setGauges(shard, machine.liveRuns(), machine.outgoing(), machine.backlog());
             node.status()
@@ -373,12 +379,12 @@ final class ShardActor {
 
         @Override
         public void stopping() {
-            runs.close();
+            var _ = rules.close();
         }
 
         @Override
         public void stop() {
-            runs.close();
+            var limitedCalls = rules.close();
             node.localShards()
                     .down(
                             shard,
@@ -390,7 +396,7 @@ final class ShardActor {
             fence.unwatch(shard);
             incarnation.end();
             // Queued behind the commands in the mailbox, so that their callers get a reply.
-            var _ = runs.limitedCallsEnded().thenRun(() -> self.tell(new Ended()));
+            var _ = limitedCalls.thenRun(() -> self.tell(new Ended()));
         }
     }
 
@@ -398,12 +404,12 @@ final class ShardActor {
 
     private void carryOut(Effect effect) {
         switch (effect) {
-            case Effect.Start(var ticket, var token) -> runs.start(ticket, token);
-            case Effect.Recorded(var run, var token) -> runs.recorded(run, token);
-            case Effect.Replied(var run, var step, var outcome) -> runs.replied(run, step, outcome);
-            case Effect.RequestCancel(var run) -> runs.cancel(run);
-            case Effect.RequestStop(var run) -> runs.stop(run);
-            case Effect.Abandon(var run, var token) -> runs.forget(run, token);
+            case Effect.Start(var ticket, var token) -> rules.start(ticket, token);
+            case Effect.Recorded(var run, var token) -> rules.recorded(run, token);
+            case Effect.Replied(var run, var step, var outcome) -> rules.replied(run, step, outcome);
+            case Effect.RequestCancel(var run) -> rules.order(run, Attempt.Course.CANCEL);
+            case Effect.RequestStop(var run) -> rules.order(run, Attempt.Course.WIND_DOWN);
+            case Effect.Abandon(var run, var token) -> rules.abandon(run, token);
             case Effect.Apply(var reservation, var next) ->
                 tellEntity(reservation.entity(), new EntityInput.Commit(reservation.transaction(), next));
             case Effect.Unreserve(var reservation) -> {

@@ -1,7 +1,6 @@
 package kontor.pekko;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -10,11 +9,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.guard.Brake;
 import kontor.kernel.run.BodyWatch;
-import kontor.pekko.RunExecutor.Execution;
+import kontor.kernel.run.RunHost.End;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ends the attempts of a shard whose bodies loop or are blocked, and stops the threads that such attempts leave behind. */
+/** Finds the attempts of a rule whose bodies loop or are blocked, and stops the threads that such attempts leave behind. */
 final class StalledRuns {
     private static final Logger LOG = LoggerFactory.getLogger(StalledRuns.class);
 
@@ -24,56 +24,64 @@ final class StalledRuns {
     /** A run that waits for a step is looked at less often: there may be thousands. */
     private static final int SKIPPED_WHILE_WAITING = 10;
 
-    private Map<Execution, Watched> watched = Map.of();
-    private long lastLook = System.nanoTime();
+    private final Map<Attempt, Watched> watched = new HashMap<>();
+    private long lookedAt = System.nanoTime();
 
-    /** The threads that go on although their attempt is over, by run. */
+    /** The threads that go on although their attempt is over, by run. Timers remove them. */
     private final Map<String, Thread> leftBehind = new ConcurrentHashMap<>();
+
+    /** The reason to end an attempt whose body does not come to its next step. */
+    sealed interface Finding {
+        record Stalled(End end) implements Finding {}
+
+        record IgnoresCancellation() implements Finding {}
+    }
 
     private static final class Watched {
         final int steps;
         final BodyWatch watch;
         int skip;
 
-        Watched(Execution execution) {
-            steps = execution.steps;
-            watch = new BodyWatch(execution.timeout == null ? BodyWatch.LIMIT : null, PekkoRunHost.class);
+        Watched(Attempt attempt) {
+            steps = attempt.steps();
+            watch = new BodyWatch(attempt.timeout() == null ? BodyWatch.LIMIT : null, PekkoRunHost.class);
         }
     }
 
-    /** Is called by the shard actor at each nudge. Nudges pile up while it is held up, and then count as one. */
-    void look(Collection<Execution> executions) {
-        if (System.nanoTime() - lastLook < BodyWatch.LOOK.toNanos() * 9 / 10) {
-            return;
+    /** Returns whether a look at all attempts is due. Nudges pile up while an actor is held up, and then count as one. */
+    boolean beginLook() {
+        if (System.nanoTime() - lookedAt < BodyWatch.LOOK.toNanos() * 9 / 10) {
+            return false;
         }
-        lastLook = System.nanoTime();
-        var next = new HashMap<Execution, Watched>();
-        for (var execution : executions) {
-            var known = watched.get(execution);
-            if (known == null || known.steps != execution.steps) {
-                next.put(execution, new Watched(execution));
-            } else {
-                next.put(execution, known);
-                look(execution, known);
-            }
-        }
-        watched = next;
+        lookedAt = System.nanoTime();
+        return true;
     }
 
-    private void look(Execution execution, Watched one) {
-        var host = execution.host;
-        var thread = execution.thread;
-        if (host == null || thread == null || execution.over || one.skip-- > 0) {
-            return;
+    /** Returns null if the attempt may go on. */
+    @Nullable
+    Finding look(Attempt attempt, Thread thread) {
+        var one = watched.get(attempt);
+        if (one == null || one.steps != attempt.steps()) {
+            watched.put(attempt, new Watched(attempt));
+            return null;
+        }
+        if (one.skip-- > 0) {
+            return null;
         }
         var end = one.watch.after(thread.getStackTrace(), mayRun(thread));
         if (one.watch.looks() == 0) {
             one.skip = SKIPPED_WHILE_WAITING;
-        } else if (execution.cancelled && one.watch.looks() >= GRACE.dividedBy(BodyWatch.LOOK)) {
-            host.cancelStalled();
-        } else if (end != null && !PlatformWorkers.isDebugged()) {
-            host.endStalled(end);
+            return null;
         }
+        if (attempt.course() == Attempt.Course.CANCEL && one.watch.looks() >= GRACE.dividedBy(BodyWatch.LOOK)) {
+            return new Finding.IgnoresCancellation();
+        }
+        return end == null || PlatformWorkers.isDebugged() ? null : new Finding.Stalled(end);
+    }
+
+    /** Drops an attempt, through which its parked thread, and so its release, would stay reachable. */
+    void forget(Attempt attempt) {
+        watched.remove(attempt);
     }
 
     private static boolean mayRun(Thread thread) {
@@ -81,12 +89,7 @@ final class StalledRuns {
     }
 
     /** Notes an attempt that was ended from outside its thread. */
-    void leave(Execution execution) {
-        var thread = execution.thread;
-        if (thread == null) {
-            return;
-        }
-        var run = execution.run;
+    void leave(String run, Thread thread) {
         leftBehind.put(run, thread);
         afterGrace(() -> stop(run, thread));
     }
@@ -119,16 +122,22 @@ final class StalledRuns {
                 .execute(action);
     }
 
+    @Nullable
+    Thread leftBehindBy(String run) {
+        return leftBehind.get(run);
+    }
+
+    boolean hasLeftAny() {
+        return !leftBehind.isEmpty();
+    }
+
     /**
      * Waits while the run's last attempt still computes, or until this one is over, too. Otherwise a loop that cannot be
      * stopped would take another processor with each retry.
      */
-    void awaitEarlier(Execution execution) {
-        var earlier = leftBehind.isEmpty() ? null : leftBehind.get(execution.run);
-        if (earlier != null && execution.timeout != null) {
-            while (mayRun(earlier) && !execution.over) {
-                LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
-            }
+    static void awaitEarlier(@Nullable Thread earlier, Attempt attempt) {
+        while (earlier != null && attempt.timeout() != null && mayRun(earlier) && !attempt.isOver()) {
+            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
         }
     }
 }

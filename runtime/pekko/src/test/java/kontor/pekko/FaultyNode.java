@@ -38,6 +38,7 @@ import kontor.sdk.words.Index;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
 import kontor.store.journal.StoreExtension;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.cluster.sharding.ShardRegion.CurrentShardRegionState;
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingQuery;
@@ -110,6 +111,10 @@ final class FaultyNode implements AutoCloseable {
 
     FaultyStore store() {
         return store;
+    }
+
+    ActorSystem<?> system() {
+        return node.system();
     }
 
     Gateway gateway() {
