@@ -24,7 +24,7 @@ Usage: ./kontor test [options] [CLASS[#METHOD]...]
   --failed        The classes that failed or were interrupted and have not passed since, with the same seed and sizes.
   --quick         The unit tests of the changed modules and their dependents.
   --explore TIME  Plays new seeds in all simulators and generators, or in the given classes, for a time such as 20m.
-  --partition N/M One of M shares of the selected classes, which take about the same time: 1/2, and later or elsewhere 2/2.
+  --partition N/M One of M shares of the selected classes, balanced by their saved times: 1/2, and later or elsewhere 2/2.
   --save-times    Runs no tests, but saves the times of the last runs in runtime/test-runner/times.txt, which orders and
                   partitions the classes.
   CLASS           A class of any module and group: StepsTest, 'Flow*Test', 'StepsTest#aSleep*', or the path of its source.
@@ -62,14 +62,13 @@ parse_test_options() {
                 [[ -z "$wanted" || "$1" == "--$wanted" ]] || refuse "--$wanted and $1 select different tests; give one of them"
                 wanted="${1#--}"
                 ;;
-            --long | -Dkontor.chaos=long)
-                # A timeout of the user's comes later in the list, and wins.
-                implied=all properties=(-Dkontor.chaos=long -Dkontor.test.timeout=2h ${properties[@]+"${properties[@]}"})
-                ;;
+            --long | -Dkontor.chaos=long) implied=all properties+=(-Dkontor.chaos=long) ;;
             --save-times) saves=true ;;
             --explore=* | --partition=*) set -- "" "${1%%=*}" "${1#*=}" "${@:2}" ;;
             --explore | --partition)
                 [[ "${2:-}" == [0-9]* ]] || refuse "$1 was given \"${2:-}\"; write it like --explore 20m or --partition 1/2"
+                [[ "$1" == --explore || ("$2" =~ ^([1-9][0-9]{0,2})/([1-9][0-9]{0,2})$ && ${BASH_REMATCH[1]} -le ${BASH_REMATCH[2]}) ]] ||
+                    refuse "--partition was given \"$2\"; write the number of a share and the number of shares, up to 999, like 1/2 or 2/2"
                 if [[ "$1" == --explore ]]; then explores=true; else splits=true; fi
                 properties+=("-Dkontor.test.${1#--}=$2")
                 shift

@@ -9,5 +9,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /** Marks a test that only {@code ./kontor test --long} runs. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-@EnabledIfSystemProperty(named = Chaos.PROPERTY, matches = Chaos.LONG, disabledReason = "./kontor test --long runs it")
+@EnabledIfSystemProperty(
+        named = Chaos.PROPERTY,
+        matches = Chaos.LONG,
+        disabledReason = "it is long or repeats another test, and ./kontor test --long runs it")
 public @interface TakesMinutes {}

@@ -17,6 +17,8 @@ class RepeatsTest {
     private static final Pattern LEFT_OUT =
             Pattern.compile("(?m)^ *@(Repeats|TakesMinutes|EnabledIf\\w*|Disabled\\w*)\\b");
 
+    private static final Pattern TEST = Pattern.compile("@\\w*Test\\b");
+
     private static final String KEPT = """
             class KeptTest {
                 @Test
@@ -25,6 +27,8 @@ class RepeatsTest {
 
                 @Test
                 void quick() {}
+
+                void noTest() {}
             }""";
 
     private static List<String> missing(Map<String, String> sources) {
@@ -49,9 +53,13 @@ class RepeatsTest {
     // The sources are formatted, so an empty line precedes the annotations of a declaration.
     private static boolean isEnabled(String text, String declaration) {
         int at = text.indexOf(declaration);
-        return at >= 0
-                && !LEFT_OUT.matcher(text.substring(Math.max(0, text.lastIndexOf("\n\n", at)), at))
-                        .find();
+        if (at < 0) {
+            return false;
+        }
+        var annotations = text.substring(Math.max(0, text.lastIndexOf("\n\n", at)), at);
+        return !LEFT_OUT.matcher(annotations).find()
+                && (declaration.startsWith("class ")
+                        || TEST.matcher(annotations).find());
     }
 
     @Test
@@ -65,7 +73,7 @@ class RepeatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"GoneTest", "KeptTest#renamed", "KeptTest#slow", "AgainTest", ""})
+    @ValueSource(strings = {"GoneTest", "KeptTest#renamed", "KeptTest#slow", "KeptTest#noTest", "AgainTest", ""})
     void aTestThatIsGoneOrLeftOutIsFound(String name) {
         var again = "@Repeats({\"KeptTest\", \"KeptTest#quick\", \"" + name + "\"})\nclass AgainTest {}";
 

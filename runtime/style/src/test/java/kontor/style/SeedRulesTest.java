@@ -43,7 +43,15 @@ class SeedRulesTest {
         if (!UNEXPLORED.matcher(path).matches() && parts.anyMatch(SeedRulesTest::lacksTag)) {
             found.add(path + " has a test with seeds that exploration cannot find: add @Seeded or @Simulator to it");
         }
+        if (END_OF_MEMBER.splitAsStream(text).anyMatch(SeedRulesTest::lacksTest)) {
+            found.add(path + " has a method with @Seeded or @Simulator that JUnit does not run: add @Test to it");
+        }
         return found;
+    }
+
+    private static boolean lacksTest(String member) {
+        return member.matches("(?s).* @(Seeded|Simulator)\\b.*")
+                && !TEST.matcher(member).find();
     }
 
     private static boolean lacksTag(String code) {
@@ -66,6 +74,7 @@ class SeedRulesTest {
     @ValueSource(
             strings = {
                 "long seed = Long.getLong(\"kontor.seed\", 1);",
+                "    @Simulator void a() {}",
                 "static final Random RANDOM = new Random(Seeds.one(1));",
                 "long seed() { return Seeds.one(1);\n    }\n @Test void a() { seed(); }",
                 "@Test @Seeded void a() { Seeds.first(2);\n    }\n @Test void b() { Seeds.first(2); }"

@@ -103,6 +103,10 @@ record Planner(Path root, Options options, FailedClasses failed) {
             properties.put(Tier.SAMPLE, "true");
         }
         properties.putAll(options.properties());
+        // Also when a failure of --long is repeated.
+        if (Tier.isLong(properties)) {
+            properties.putIfAbsent("kontor.test.timeout", "2h");
+        }
         return properties;
     }
 

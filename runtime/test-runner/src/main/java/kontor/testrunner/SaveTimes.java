@@ -19,6 +19,12 @@ record SaveTimes(Path root, PrintStream out) {
                     "This checkout has no new times to save. First run ./kontor test, --integration or --long,"
                             + " without naming classes, seeds or sizes.");
         }
+        var open = new OpenPartitions(root).all();
+        if (!open.isEmpty()) {
+            throw new Refusal(
+                    "The partition %s has not run here, and new times would leave some of its classes out. Run it first. If it runs elsewhere or is not needed, delete %s."
+                            .formatted(open.getFirst(), OpenPartitions.FILE));
+        }
         var saved = new Times(root.resolve(Times.SAVED));
         saved.putAll(measured);
         saved.retain(this::exists);

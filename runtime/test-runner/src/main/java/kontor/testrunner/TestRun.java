@@ -52,6 +52,7 @@ record TestRun(Path root, Options options, PrintStream out) {
             var failed = new FailedClasses(reports.resolve("failed.properties"));
             var exploration = options.exploration();
             var batches = new Planner(root, options, failed).batches();
+            new OpenPartitions(root).ran(options.partition());
             if (batches.isEmpty()) {
                 return nothingToRun(failed);
             }

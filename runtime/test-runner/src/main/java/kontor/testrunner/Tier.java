@@ -16,8 +16,12 @@ enum Tier {
 
     static final String SIZES = "kontor.chaos";
 
+    static boolean isLong(Map<String, String> properties) {
+        return "long".equals(properties.get(SIZES));
+    }
+
     static Tier of(Group group, Map<String, String> properties) {
-        if ("long".equals(properties.get(SIZES))) {
+        if (isLong(properties)) {
             return LONG;
         }
         return group.isIntegration() ? INTEGRATION : TEST;

@@ -21,6 +21,31 @@ class TiersTest extends SampleRepository {
     }
 
     @Test
+    void aFailureOfTheLongTierIsRepeatedWithItsTimeout() throws Exception {
+        compile(
+                "one",
+                "SlowTest",
+                "@Test void fails() { assert false : System.getProperty(\"kontor.test.timeout\"); }");
+
+        assertThat(run("all", "-Dkontor.chaos=long")).isEqualTo(1);
+        assertThat(run("failed")).isEqualTo(1);
+        assertThat(printed).contains("AssertionError: 2h");
+    }
+
+    @Test
+    void timesAreNotSavedBetweenTwoPartitions() throws Exception {
+        compile("one", "FirstTest", PASSES);
+
+        assertThat(run("default", "-Dkontor.test.partition=1/2")).isZero();
+        assertThat(run("default", "-Dkontor.test.save-times")).isEqualTo(2);
+        assertThat(printed).startsWith("The partition 2/2 has not run here");
+
+        assertThat(run("default", "-Dkontor.test.partition=2/2")).isZero();
+        write(Times.SAVED, "");
+        assertThat(run("default", "-Dkontor.test.save-times")).isZero();
+    }
+
+    @Test
     void theLongestClassesAndModulesStartFirstUnlessAClassHasAnOrder() throws Exception {
         compile("one", "ShortTest", PASSES);
         compile("two", "@Order(Integer.MAX_VALUE)", "ALastTest", PASSES);
