@@ -35,6 +35,8 @@ class ReadingOrderTest {
     /** The packages, lowest first, as the kernel's package-info lists them. The kernel's own package is below them all. */
     private static final Pattern LAYER = Pattern.compile("\\{@link kontor\\.kernel\\.([a-z]+)}");
 
+    private static final Pattern PART = Pattern.compile("kontor\\.kernel\\.shard\\.([a-z]+)\\b");
+
     /** A message has its cause, and released methods of the cause and its trace take a message. */
     private static final String MESSAGE = "message.Cause message.Message message.TraceContext";
 
@@ -114,7 +116,7 @@ class ReadingOrderTest {
      * An envelope for the shard itself is received in the same record, in the middle of the decision that posts it. So the
      * outbox has to call back.
      */
-    private static final String LOOPBACK = "shard.ShardMachine > shard.Outbox";
+    private static final String LOOPBACK = "shard.ShardMachine > shard.core.Outbox";
 
     private static final List<ClassModel> TYPES = new ArrayList<>();
 
@@ -156,6 +158,23 @@ class ReadingOrderTest {
         assertThat(upward)
                 .containsExactlyInAnyOrderElementsOf(
                         UPWARD.lines().flatMap(ReadingOrderTest::edges).toList());
+    }
+
+    @Test
+    void thePartsOfAShardUseOnlyEarlierOnes() throws IOException {
+        var parts = PART.matcher(Files.readString(SOURCES.resolve("shard/package-info.java")))
+                .results()
+                .map(link -> link.group(1))
+                .toList();
+
+        assertThat(parts).hasSize(8);
+        for (var part : parts) {
+            for (var source : files(SOURCES.resolve("shard/" + part), ".java")) {
+                assertThat(PART.matcher(Files.readString(source)).results().map(used -> used.group(1)))
+                        .as("the parts that %s uses", source)
+                        .isSubsetOf(parts.subList(0, parts.indexOf(part) + 1));
+            }
+        }
     }
 
     @Test

@@ -3,7 +3,9 @@ package kontor.pekko;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import kontor.pekko.cluster.RosterSeat;
 import org.apache.pekko.cluster.Member;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Internal: the settings that another member has announced. They travel as its cluster roles, which every member knows
@@ -22,7 +24,8 @@ public record Announcement(String address, boolean isOlder, Map<String, String> 
                 .toList();
     }
 
-    static Announcement of(Member member, Member self) {
+    @ApiStatus.Internal
+    public static Announcement of(Member member, Member self) {
         var settings = new TreeMap<String, String>();
         for (var role : member.getRoles()) {
             if (role.startsWith(PREFIX)) {

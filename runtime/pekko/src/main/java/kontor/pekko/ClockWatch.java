@@ -9,7 +9,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import kontor.pekko.cluster.CheckedClock;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,7 +103,8 @@ public final class ClockWatch implements AutoCloseable {
     }
 
     /** Returns how far the machine's clock is ahead of the database's; zero if that is not known. */
-    Duration lead() {
+    @ApiStatus.Internal
+    public Duration lead() {
         return readings.stream()
                 .map(clock::lead)
                 .min(Comparator.comparing(Duration::abs))

@@ -8,6 +8,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import kontor.pekko.cluster.AppVersions;
+import kontor.pekko.cluster.CheckedClock;
+import kontor.pekko.cluster.Membership;
+import kontor.pekko.cluster.RosterSeat;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.BootstrapSetup;
@@ -19,6 +23,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.remote.RemoteTransportException;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -112,7 +117,8 @@ public final class Joining implements AutoCloseable {
         differing = keys;
     }
 
-    Map<String, List<String>> differingSettings(List<Announcement> others) {
+    @ApiStatus.Internal
+    public Map<String, List<String>> differingSettings(List<Announcement> others) {
         var found = new TreeMap<String, List<String>>();
         others.forEach(other -> found.put(other.address(), differing.apply(other)));
         found.values().removeIf(List::isEmpty);

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import kontor.kernel.port.Roster;
+import kontor.pekko.cluster.Ports;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.Address;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Internal: the nodes that hold a lease in a store's roster, as a node sees them before it joins. */
 public final class ListedNodes {
@@ -40,26 +42,30 @@ public final class ListedNodes {
         }
     }
 
-    static List<String> running(List<Roster.Entry> entries) {
+    @ApiStatus.Internal
+    public static List<String> running(List<Roster.Entry> entries) {
         return entries.stream()
                 .filter(entry -> !entry.expired())
                 .map(entry -> entry.node().address())
                 .toList();
     }
 
-    static boolean listens(String node) {
+    @ApiStatus.Internal
+    public static boolean listens(String node) {
         return Ports.probe(address(node)) == Ports.State.OPEN;
     }
 
     /** Returns Pekko's address for {@code host:port}. */
-    static Address address(String node) {
+    @ApiStatus.Internal
+    public static Address address(String node) {
         int colon = node.lastIndexOf(':');
         return new Address(
                 "pekko", PekkoNode.SYSTEM, node.substring(0, colon), Integer.parseInt(node.substring(colon + 1)));
     }
 
     /** Says what prevents joining these nodes, and what to set. */
-    static String obstacles(List<String> nodes, String self) {
+    @ApiStatus.Internal
+    public static String obstacles(List<String> nodes, String self) {
         var found = nodes.stream()
                 .map(node -> node + " "
                         + (node.equals(self) ? "is the address of this node, too" : Ports.describe(address(node))))

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.model.Model;
 import kontor.kernel.run.Provisions;
+import kontor.pekko.shard.WriteFence;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -45,11 +46,12 @@ public final class LiveModel extends Setup {
     }
 
     /** The place of the model in an actor system that starts before the model is deployed. */
-    static final class Slot extends Setup {
+    @ApiStatus.Internal
+    public static final class Slot extends Setup {
         private volatile @Nullable LiveModel model;
 
         /** Returns the slot of an actor system, which may also have been set up with the model itself. */
-        static Slot of(ExtendedActorSystem system) {
+        public static Slot of(ExtendedActorSystem system) {
             var setup = system.settings().setup();
             var slot = setup.get(Slot.class).orElseGet(Slot::new);
             setup.get(LiveModel.class).ifPresent(slot::fill);
@@ -61,7 +63,7 @@ public final class LiveModel extends Setup {
         }
 
         @Nullable
-        LiveModel model() {
+        public LiveModel model() {
             return model;
         }
     }
@@ -94,16 +96,19 @@ public final class LiveModel extends Setup {
         return model;
     }
 
-    Releases releases() {
+    @ApiStatus.Internal
+    public Releases releases() {
         return releases;
     }
 
-    boolean isCurrent(Model given) {
+    @ApiStatus.Internal
+    public boolean isCurrent(Model given) {
         return ready.isDone() && given == model;
     }
 
     /** Completes with the model when one is current. */
-    CompletableFuture<Model> ready() {
+    @ApiStatus.Internal
+    public CompletableFuture<Model> ready() {
         return ready;
     }
 
@@ -114,7 +119,8 @@ public final class LiveModel extends Setup {
         }
     }
 
-    WriteFence fence() {
+    @ApiStatus.Internal
+    public WriteFence fence() {
         return fence;
     }
 
@@ -144,7 +150,8 @@ public final class LiveModel extends Setup {
     }
 
     /** Pauses until this node has a deployment that another node has already used in a message. */
-    synchronized CompletionStage<Model> reach(long deployment) {
+    @ApiStatus.Internal
+    public synchronized CompletionStage<Model> reach(long deployment) {
         if (deployment > Math.max(wanted, model.deployment().number())) {
             wanted = deployment;
             pause();

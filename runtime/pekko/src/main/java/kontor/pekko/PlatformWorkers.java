@@ -80,7 +80,8 @@ public final class PlatformWorkers implements Workers {
     }
 
     /** Whether a debugger can attach to this process. Code at a breakpoint must not be given up. */
-    static boolean isDebugged() {
+    @ApiStatus.Internal
+    public static boolean isDebugged() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .anyMatch(flag -> flag.startsWith("-agentlib:jdwp"));
     }

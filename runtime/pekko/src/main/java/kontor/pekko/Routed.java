@@ -16,6 +16,7 @@ import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.ShardCommand;
+import kontor.pekko.peer.Bundles;
 import kontor.sdk.Allowance;
 import kontor.sdk.Rate;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -199,19 +200,23 @@ public sealed interface Routed {
             return message;
         }
 
-        static boolean isShardActor(String entityId) {
+        @ApiStatus.Internal
+        public static boolean isShardActor(String entityId) {
             return entityId.startsWith(SHARD_ACTOR);
         }
 
-        static int shardOf(String entityId) {
+        @ApiStatus.Internal
+        public static int shardOf(String entityId) {
             return Integer.parseInt(entityId.substring(SHARD_ACTOR.length()));
         }
 
-        static String nounOf(String entityId) {
+        @ApiStatus.Internal
+        public static String nounOf(String entityId) {
             return entityId.substring(ENTITY.length(), entityId.indexOf('|', ENTITY.length()));
         }
 
-        static String idOf(String entityId) {
+        @ApiStatus.Internal
+        public static String idOf(String entityId) {
             return entityId.substring(entityId.indexOf('|', ENTITY.length()) + 1);
         }
     }

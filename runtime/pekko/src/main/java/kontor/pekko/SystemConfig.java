@@ -6,6 +6,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import kontor.pekko.cluster.Ports;
+import kontor.pekko.feed.CommitSurvey;
+import kontor.pekko.feed.MessageMatcher;
+import kontor.pekko.gateway.BatchRoom;
+import kontor.pekko.gateway.LocalGateway;
+import kontor.pekko.peer.Bundles;
+import kontor.pekko.rule.PekkoRunHost;
 import org.jspecify.annotations.Nullable;
 
 /** Builds Pekko's configuration from this module's resource files, system properties over them, and the node's settings over both. */

@@ -1,6 +1,6 @@
 /**
- * The actors that carry out the kernel's decisions, on one node or in a cluster: shards, schedulers and entities, with runs on
- * virtual threads. Begin with {@link PekkoNode}, then follow a message from {@code Submissions} to {@code ShardActor}.
+ * The actors that carry out the kernel's decisions, on one node or in a cluster: shards, schedulers, rules and entities.
+ * Begin with {@link PekkoNode}, then follow a message through the subpackages {@code gateway}, {@code shard}, {@code rule} and {@code entity}.
  */
 @PublicApi
 @NullMarked

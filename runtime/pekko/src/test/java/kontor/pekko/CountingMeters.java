@@ -7,7 +7,7 @@ import kontor.kernel.port.Meters;
 import kontor.kernel.run.RunState;
 
 /** Meters for tests: they count each report under a line of text. */
-final class CountingMeters implements Meters {
+public final class CountingMeters implements Meters {
     private final Map<String, Long> counts = new ConcurrentHashMap<>();
 
     private void count(String sentence) {

@@ -47,10 +47,10 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.jspecify.annotations.Nullable;
 
 /** Actors over a real store in a folder, with a faulty store between them. */
-final class FaultyNode implements AutoCloseable {
+public final class FaultyNode implements AutoCloseable {
     private static final int SHARDS = 8;
     /** Only ends a hang. */
-    static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("kontor.patience", 180));
+    public static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("kontor.patience", 180));
 
     private static final Model MODEL = ModelBuilder.build(
                     ServiceLoader.load(Index.class).stream()
@@ -65,8 +65,8 @@ final class FaultyNode implements AutoCloseable {
     private final NodeSettings settings;
     private final CountingMeters meters = new CountingMeters();
     final SlowConnector slow = new SlowConnector();
-    volatile boolean mayTransact = true;
-    final LiveModel models = new LiveModel(MODEL, new LiveModel.None() {
+    public volatile boolean mayTransact = true;
+    public final LiveModel models = new LiveModel(MODEL, new LiveModel.None() {
         @Override
         public boolean mayTransact() {
             return mayTransact;
@@ -81,7 +81,7 @@ final class FaultyNode implements AutoCloseable {
         this.node = start();
     }
 
-    static FaultyNode open(Path folder) {
+    public static FaultyNode open(Path folder) {
         return open(folder, Duration.ofHours(1), Duration.ofMinutes(2), Duration.ofSeconds(30));
     }
 
@@ -104,29 +104,29 @@ final class FaultyNode implements AutoCloseable {
     }
 
     /** Stops the actors and starts others over the same store. */
-    void restart() {
+    public void restart() {
         node.close();
         node = start();
     }
 
-    FaultyStore store() {
+    public FaultyStore store() {
         return store;
     }
 
-    ActorSystem<?> system() {
+    public ActorSystem<?> system() {
         return node.system();
     }
 
-    Gateway gateway() {
+    public Gateway gateway() {
         return node.gateway();
     }
 
     /** The one run of a message, when it has ended. */
-    Gateway.RunView ran(Message message) {
+    public Gateway.RunView ran(Message message) {
         return answer(message, TIMEOUT).join().runs().getFirst();
     }
 
-    EntityState jar(String id) {
+    public EntityState jar(String id) {
         return real.entity("Jar", id).toCompletableFuture().join().orElseThrow();
     }
 
@@ -159,7 +159,7 @@ final class FaultyNode implements AutoCloseable {
     }
 
     /** A message about the cup. */
-    static Message message(String verb, String id, String cup, String near, long millis) {
+    public static Message message(String verb, String id, String cup, String near, long millis) {
         var data = Json.object();
         if (verb.equals("rung")) {
             data.put("id", cup).put("hall", near);
@@ -194,7 +194,7 @@ final class FaultyNode implements AutoCloseable {
         return Ids.shard(subject, SHARDS);
     }
 
-    void submit(List<Message> messages) {
+    public void submit(List<Message> messages) {
         node.gateway().submit(messages, Duration.ZERO);
     }
 
@@ -229,7 +229,7 @@ final class FaultyNode implements AutoCloseable {
     }
 
     /** Returns the club's existing members. */
-    List<Member> members() {
+    public List<Member> members() {
         return real.rows("Member", Filter.EVERY, List.of(), 1_000, null).toCompletableFuture().join().items().stream()
                 .map(row -> Json.as(row.entity().state(), Member.class))
                 .toList();
@@ -262,7 +262,7 @@ final class FaultyNode implements AutoCloseable {
     }
 
     /** Waits until no run is open and nothing is on its way. */
-    void awaitRunsEnded() {
+    public void awaitRunsEnded() {
         await("every run ended", () -> openRuns() == 0);
     }
 
@@ -292,7 +292,7 @@ final class FaultyNode implements AutoCloseable {
         return IntStream.range(0, count).mapToObj(i -> "cup-" + i).toList();
     }
 
-    static void await(String what, BooleanSupplier wanted) {
+    public static void await(String what, BooleanSupplier wanted) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!wanted.getAsBoolean()) {
             if (System.nanoTime() > end) {

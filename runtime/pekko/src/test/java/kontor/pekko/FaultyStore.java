@@ -20,7 +20,7 @@ import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 
 /** A wrapper around the real store that refuses, fails or delays calls on demand. */
-final class FaultyStore {
+public final class FaultyStore {
     private final JournalStore real;
     private final Map<String, AtomicInteger> calls = new ConcurrentHashMap<>();
     private volatile Predicate<Write> refused = _ -> false;
@@ -47,22 +47,22 @@ final class FaultyStore {
     }
 
     /** Refuses these writes as out of order. */
-    void refuse(Predicate<Write> writes) {
+    public void refuse(Predicate<Write> writes) {
         refused = writes;
     }
 
     /** Refuses these writes as an overloaded store does. */
-    void fill(Predicate<Write> writes) {
+    public void fill(Predicate<Write> writes) {
         tooMuch = writes;
     }
 
     /** Lets the shards that start from now on write alone, as they do on different nodes. */
-    void separateShards() {
+    public void separateShards() {
         separatesShards = true;
     }
 
     /** Fails these reads. */
-    void fail(String... reads) {
+    public void fail(String... reads) {
         failing = Set.of(reads);
     }
 
@@ -89,7 +89,7 @@ final class FaultyStore {
         stalled = Set.of(reads);
     }
 
-    void heal() {
+    public void heal() {
         stalled = Set.of();
         hidesMessages = false;
         held = _ -> false;
@@ -101,7 +101,7 @@ final class FaultyStore {
     }
 
     /** How often a method was called. */
-    int calls(String method) {
+    public int calls(String method) {
         return calls.getOrDefault(method, new AtomicInteger()).get();
     }
 

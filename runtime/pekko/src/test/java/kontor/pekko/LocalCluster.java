@@ -12,6 +12,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
 import kontor.kernel.port.Gateway;
+import kontor.pekko.cluster.Membership;
 import kontor.pekko.words.Cup;
 import kontor.sdk.words.Index;
 import kontor.store.journal.StoreExtension;
@@ -22,9 +23,9 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Several nodes in one process, over one store, talking over the loopback. */
-final class LocalCluster implements AutoCloseable {
-    static final int SHARDS = 8;
-    static final Model MODEL = ModelBuilder.build(
+public final class LocalCluster implements AutoCloseable {
+    public static final int SHARDS = 8;
+    public static final Model MODEL = ModelBuilder.build(
             ServiceLoader.load(Index.class).stream()
                     .map(ServiceLoader.Provider::get)
                     .toList(),

@@ -107,7 +107,7 @@ public final class Pantry implements Business {
         }
     });
 
-    static Message message(String verb, String jar, int amount) {
+    public static Message message(String verb, String jar, int amount) {
         return FaultyNode.message(
                 "Jar." + verb,
                 UUID.randomUUID().toString(),

@@ -21,13 +21,13 @@ import kontor.testkit.memory.MemoryStore;
 import org.jspecify.annotations.Nullable;
 
 /** One store in memory for several nodes, which fences as a cluster's store does. */
-final class SharedStore {
+public final class SharedStore {
     private final MemoryStore memory;
     private volatile CompletableFuture<Void> hold = CompletableFuture.completedFuture(null);
     private volatile boolean withoutAddresses;
     private final AtomicLong fenced = new AtomicLong();
 
-    SharedStore(Model model, int shards) {
+    public SharedStore(Model model, int shards) {
         memory = new MemoryStore(model, shards);
     }
 
@@ -63,7 +63,7 @@ final class SharedStore {
     }
 
     /** The store as one node sees it, which learns that a shard is another's only when a write is refused. */
-    JournalStore port() {
+    public JournalStore port() {
         var owned = new ConcurrentHashMap<Integer, Long>();
         return (JournalStore) Proxy.newProxyInstance(
                 JournalStore.class.getClassLoader(),

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.port.Gateway.Admitted;
+import kontor.pekko.peer.ShardClient;
 import kontor.testkit.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

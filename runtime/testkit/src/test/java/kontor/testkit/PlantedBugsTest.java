@@ -49,7 +49,7 @@ class PlantedBugsTest {
                 "entity/EntityMachine",
                 "attempts.applied(event.key(), steps.element().request().first(), event.time());",
                 ""),
-        TICK_NAMED_BY_THE_WALL_CLOCK("shard/Inbox", "tickId(rule, tick)", "tickId(rule, now)"),
+        TICK_NAMED_BY_THE_WALL_CLOCK("shard/messages/Inbox", "tickId(rule, tick)", "tickId(rule, now)"),
         ROW_WITHOUT_ITS_VERSION(
                 "entity/Entities", "new EntityState(version, created,", "new EntityState(state.version(), created,"),
         EFFECT_BEFORE_ITS_RECORD(
@@ -66,7 +66,7 @@ class PlantedBugsTest {
                 "shard/ShardDriver",
                 "!Store.lacksRoom(full)) {",
                 "!Store.lacksRoom(full)) { sequence--; written(); if (true) return;"),
-        ENTITY_THAT_SURVIVES_ITS_FRONT("shard/LogTail", "return over;", "return false;"),
+        ENTITY_THAT_SURVIVES_ITS_FRONT("shard/log/LogTail", "return over;", "return false;"),
         PLACE_GIVEN_TWICE("shard/ShardDriver", "host.retryLater();", "sequence--; host.retryLater();"),
         STEP_OF_A_LOST_RUN("shard/Incarnation", "insider.incarnation() == this", "true"),
         CREATED_BESIDE_ITS_ACTOR("shard/NewEntities", "reserved.remove(key);", ""),
@@ -76,11 +76,11 @@ class PlantedBugsTest {
                 "durableSoon().thenApply(_ -> answer)",
                 "CompletableFuture.completedStage(answer)"),
         STAMP_OF_THE_WALL_CLOCK("message/LogicalClock", "last.plusNanos(1)", "wall"),
-        SAGA_VISIT_LOST_IN_A_CRASH("shard/PageVisits", "open(visiting, out);", ""),
+        SAGA_VISIT_LOST_IN_A_CRASH("shard/children/PageVisits", "open(visiting, out);", ""),
         SAGA_THAT_DOES_NOT_WAIT(
-                "shard/HeldRuns", "visit.tried.add(run.id());", "visits.done(run.id(), visit, now, out);"),
-        SAGA_FAILURE_THAT_IS_NOT_REPORTED("shard/HeldRuns", "undo.failed() + 1", "undo.failed()"),
-        SAGA_WITH_ITS_FIRST_PAGE_ONLY("shard/EachSteps", "2 * next + 1", "1");
+                "shard/lifecycle/HeldRuns", "visit.tried.add(run.id());", "visits.done(run.id(), visit, now, out);"),
+        SAGA_FAILURE_THAT_IS_NOT_REPORTED("shard/lifecycle/HeldRuns", "undo.failed() + 1", "undo.failed()"),
+        SAGA_WITH_ITS_FIRST_PAGE_ONLY("shard/children/EachSteps", "2 * next + 1", "1");
 
         final String file;
         final String right;

@@ -16,9 +16,9 @@ class PlantedLateRequestBugsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             entity/Leases        | waits.getAsBoolean()                    | true                  | 4
-            shard/EntityCalls    | new Route(generation + 1)               | new Route(generation) | 22
-            shard/EntityCalls    | new Route(nonce)                        | new Route(0)          | 67
-            shard/EntityCalls    | .plus(route.lead())                     | ''                    | 3
+            shard/entities/EntityCalls    | new Route(generation + 1)               | new Route(generation) | 22
+            shard/entities/EntityCalls    | new Route(nonce)                        | new Route(0)          | 67
+            shard/entities/EntityCalls    | .plus(route.lead())                     | ''                    | 3
             """)
     void aPlantedBugIsFound(String file, String right, String wrong, int firstSeed, @TempDir Path folder)
             throws Exception {

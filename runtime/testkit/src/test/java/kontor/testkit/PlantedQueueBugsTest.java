@@ -14,9 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PlantedQueueBugsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            shard/Dispatcher | !run.equals(loaded.run)  | false | deploy
-            shard/Dispatcher | !run.equals(loaded.run)  | false | cancelAfterRestart
-            shard/Pauses     | cancellations.isEmpty()  | true  | cancelByJob
+            shard/scheduling/Dispatcher | !run.equals(loaded.run)  | false | deploy
+            shard/scheduling/Dispatcher | !run.equals(loaded.run)  | false | cancelAfterRestart
+            shard/core/Pauses     | cancellations.isEmpty()  | true  | cancelByJob
             rows/RowChanges  | return isFound ?         | return true ? | stopBranches
             """)
     void aPlantedBugIsFound(String file, String right, String wrong, String scenario, @TempDir Path folder)

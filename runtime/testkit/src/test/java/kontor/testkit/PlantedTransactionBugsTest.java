@@ -28,23 +28,27 @@ class PlantedTransactionBugsTest {
         PREPARE_LETS_OTHER_WRITES_PASS(
                 "entity/EntityMachine", "reservation == null && !steps.isEmpty()", "!steps.isEmpty()"),
         PREPARE_IS_NOT_STORED(
-                "shard/Participants", "out.event(new ShardEvent.FlowMoved(reservation.name(), reservation));", ""),
+                "shard/entities/Participants",
+                "out.event(new ShardEvent.FlowMoved(reservation.name(), reservation));",
+                ""),
         PREPARE_WAITS_OUT_OF_ORDER("run/step/TransactionSteps", ".sorted(Participant.ORDER)", ""),
         PREPARE_GIVES_UP_ITS_UNIQUE_VALUE(
                 "entity/EntityMachine", ".contains(valueOf(question))) {", ".contains(null)) {"),
         PREPARE_IS_OVERTAKEN_BY_A_CREATE("shard/NewEntities", "if (isInUse(key, request)) {", "if (false) {"),
-        DECIDE_FORGETS_AN_OPEN_TRANSACTION("shard/Coordinator", "!openIds.contains(id) && ", ""),
+        DECIDE_FORGETS_AN_OPEN_TRANSACTION("shard/entities/Coordinator", "!openIds.contains(id) && ", ""),
         DECIDE_IS_NOT_STORED(
-                "shard/Coordinator", "out.event(new ShardEvent.FlowMoved(decision.name(), decision));", ""),
-        DECIDE_LETS_THE_RUN_CONTINUE("shard/Attempts", "!coordinator.holds(run)", "true"),
-        APPLY_IS_NOT_RECOVERED("shard/Participants", "out.event(new ShardEvent.FlowMoved(commit.name(), commit));", ""),
-        APPLY_STARTS_TRIGGERS_AT_ONCE("shard/Participants", "share != null && share.held.add(message)", "false"),
-        JOINT_RECEIVER_DOES_NOT_DEPEND("shard/JointLog", "group.number == from.last", "false"),
-        JOINT_WRITE_OVERTAKES_A_RECORD("shard/JointLog", "group.awaited.add(member);", ""),
+                "shard/entities/Coordinator", "out.event(new ShardEvent.FlowMoved(decision.name(), decision));", ""),
+        DECIDE_LETS_THE_RUN_CONTINUE("shard/lifecycle/Attempts", "!coordinator.holds(run)", "true"),
+        APPLY_IS_NOT_RECOVERED(
+                "shard/entities/Participants", "out.event(new ShardEvent.FlowMoved(commit.name(), commit));", ""),
+        APPLY_STARTS_TRIGGERS_AT_ONCE(
+                "shard/entities/Participants", "share != null && share.deferred.add(message)", "false"),
+        JOINT_RECEIVER_DOES_NOT_DEPEND("shard/log/JointLog", "group.number == from.last", "false"),
+        JOINT_WRITE_OVERTAKES_A_RECORD("shard/log/JointLog", "group.awaited.add(member);", ""),
         JOINT_LOSS_SPARES_LATER_GROUPS(
-                "shard/JointLog", "group.number >= first.number", "group.number == first.number"),
-        JOINT_LOSS_ENDS_NO_SHARD("shard/JointLog", "member.isLost = true", "member.isLost = false"),
-        JOINT_EFFECTS_DO_NOT_WAIT("shard/JoinedDecisions", "decisions, member.last())", "decisions, 0)"),
+                "shard/log/JointLog", "group.number >= first.number", "group.number == first.number"),
+        JOINT_LOSS_ENDS_NO_SHARD("shard/log/JointLog", "member.isLost = true", "member.isLost = false"),
+        JOINT_EFFECTS_DO_NOT_WAIT("shard/log/JoinedDecisions", "decisions, member.last())", "decisions, 0)"),
         JOINT_READ_MISSES_ITS_CHANGE("shard/Incarnation", "!own.isDependent()", "true");
 
         final String file;

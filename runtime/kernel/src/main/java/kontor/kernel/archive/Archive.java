@@ -19,9 +19,9 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.RunRecord;
-import kontor.kernel.shard.JointWrite;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.shard.log.JointWrite;
 
 /** The rows of a store as {@link Item}s: all but those of the plain journal. Calls that read or write block. */
 public final class Archive {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = GateSignal.Relay.class, name = "relay"),
     @JsonSubTypes.Type(value = GateSignal.Visit.class, name = "visit"),
     @JsonSubTypes.Type(value = GateSignal.Visited.class, name = "visited"),
-    @JsonSubTypes.Type(value = GateSignal.Held.class, name = "held"),
+    @JsonSubTypes.Type(value = GateSignal.AwaitsParent.class, name = "held"),
     @JsonSubTypes.Type(value = GateSignal.Supersede.class, name = "supersede"),
     @JsonSubTypes.Type(value = GateSignal.Settle.class, name = "settle")
 })
@@ -169,7 +169,7 @@ public sealed interface GateSignal {
      * @param retried whether an operator has just let the child do its work, perhaps after the parent's compensation
      */
     @ApiStatus.Internal
-    record Held(String run, String child, int shard, int step, boolean retried) implements InBatch {}
+    record AwaitsParent(String run, String child, int shard, int step, boolean retried) implements InBatch {}
 
     /** The run that executes a batch. {@code generation} is its place in the list, which rises when the batch is handed on. */
     record Leader(String run, int shard, int generation) {}
@@ -189,7 +189,7 @@ public sealed interface GateSignal {
             case Inherit inherit -> bytes(inherit.heirs()) + WriteSizes.step(inherit.step());
             case Relay relay -> bytes(relay.heirs());
             case Visit _, Visited _ -> 400;
-            case Held _, Leave _, Absorb _, Requeue _, Yield _, Follow _, Supersede _, Settle _ -> 200;
+            case AwaitsParent _, Leave _, Absorb _, Requeue _, Yield _, Follow _, Supersede _, Settle _ -> 200;
         };
     }
 

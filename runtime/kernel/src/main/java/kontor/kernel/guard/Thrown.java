@@ -18,7 +18,7 @@ public final class Thrown {
             "com.fasterxml.jackson.",
             "kontor.kernel.",
             "kontor.sdk.Do",
-            "kontor.pekko.BodyThread");
+            "kontor.pekko.rule.BodyThread");
 
     private Thrown() {}
 

@@ -49,7 +49,7 @@ public interface ShardStore {
      */
     CompletionStage<Void> write(Write write);
 
-    /** Whether {@link #write} takes a {@link kontor.kernel.shard.JointWrite}. If it refuses one of its records, it writes none. */
+    /** Whether {@link #write} takes a {@link kontor.kernel.shard.log.JointWrite}. If it refuses one of its records, it writes none. */
     @ApiStatus.Internal
     default boolean joinsWrites() {
         return false;

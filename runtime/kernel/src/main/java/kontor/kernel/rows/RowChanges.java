@@ -23,7 +23,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
-import kontor.kernel.shard.Transition;
+import kontor.kernel.shard.core.Transition;
 import org.jspecify.annotations.Nullable;
 
 /**

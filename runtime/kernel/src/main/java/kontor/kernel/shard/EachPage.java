@@ -129,7 +129,8 @@ public record EachPage(
     }
 
     /** Returns a page that only names its parent, and carries neither the parent's data nor its steps. */
-    static EachPage naming(ActiveRun parent, int step, int page, List<String> ids) {
+    @ApiStatus.Internal
+    public static EachPage naming(ActiveRun parent, int step, int page, List<String> ids) {
         var run = parent.run();
         var began = parent.message().source().equals(Message.SCHEDULES)
                 ? parent.message().time()
@@ -158,7 +159,8 @@ public record EachPage(
     }
 
     /** Returns the page of the same step that starts the branch of an item. */
-    EachPage ofBranch(int item) {
+    @ApiStatus.Internal
+    public EachPage ofBranch(int item) {
         var only = List.of(Integer.toString(item));
         return new EachPage(
                 parent,
@@ -179,7 +181,8 @@ public record EachPage(
     }
 
     /** Returns the {@link #parentBytes} of the page that a message carries, or else zero. */
-    static long parentBytesOf(Message message) {
+    @ApiStatus.Internal
+    public static long parentBytesOf(Message message) {
         return message.type().equals(TYPE) ? message.data().path("parentBytes").asLong() : 0;
     }
 
@@ -223,12 +226,14 @@ public record EachPage(
     }
 
     /** The id of a row's run. */
-    static String run(Message message, String rule, String row) {
+    @ApiStatus.Internal
+    public static String run(Message message, String rule, String row) {
         return Ids.run(message.source(), message.id(), rule, row, message.accepted());
     }
 
     /** Returns a copy without the data and steps of its parent. */
-    EachPage withoutParent() {
+    @ApiStatus.Internal
+    public EachPage withoutParent() {
         return new EachPage(
                 parent,
                 shard,

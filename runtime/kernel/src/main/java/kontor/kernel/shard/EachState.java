@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kontor.kernel.message.RowFailure;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.BranchPlan;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +87,8 @@ public record EachState(
     }
 
     /** Returns the state before the first page. */
-    static EachState initial(String noun, JsonNode where) {
+    @ApiStatus.Internal
+    public static EachState initial(String noun, JsonNode where) {
         return new EachState(noun, where, null, false, 0, List.of(), 0, 0);
     }
 
@@ -103,12 +105,14 @@ public record EachState(
     }
 
     /** Returns the pages in flight whose rows are at work. */
-    List<Integer> workingPages() {
+    @ApiStatus.Internal
+    public List<Integer> workingPages() {
         return working == null ? inFlight : working;
     }
 
     /** Returns the state after a page has reported that its remaining rows wait. */
-    EachState afterWaiting(int page) {
+    @ApiStatus.Internal
+    public EachState afterWaiting(int page) {
         return new EachState(
                 noun,
                 where,
@@ -128,19 +132,22 @@ public record EachState(
     }
 
     /** Whether the branch of the next item may begin. */
-    boolean hasRoomForBranch() {
+    @ApiStatus.Internal
+    public boolean hasRoomForBranch() {
         return branches != null && !exhausted && inFlight.size() < branches.atOnce();
     }
 
     /** Returns the state after the branch of the next item has begun. */
-    EachState afterBranch() {
+    @ApiStatus.Internal
+    public EachState afterBranch() {
         var pages = new ArrayList<>(inFlight);
         pages.add(nextPage);
         return of(Objects.requireNonNull(branches), nextPage + 1, List.copyOf(pages), completed, failed);
     }
 
     /** Returns the state after these ids were read. Unless there are none, they are the page {@code nextPage}. */
-    EachState afterRead(List<String> ids, int pageSize) {
+    @ApiStatus.Internal
+    public EachState afterRead(List<String> ids, int pageSize) {
         var pages = new ArrayList<>(inFlight);
         if (!ids.isEmpty()) {
             pages.add(nextPage);
@@ -162,7 +169,9 @@ public record EachState(
     }
 
     /** Returns the state after a page has reported, with this many bytes. */
-    EachState afterPage(int done, long moreCompleted, long moreFailed, List<RowFailure> moreFailures, long bytes) {
+    @ApiStatus.Internal
+    public EachState afterPage(
+            int done, long moreCompleted, long moreFailed, List<RowFailure> moreFailures, long bytes) {
         var pages = without(inFlight, done);
         return new EachState(
                 noun,
@@ -179,7 +188,8 @@ public record EachState(
     }
 
     /** Whether all pages were handed out and have reported. */
-    boolean allPagesDone() {
+    @ApiStatus.Internal
+    public boolean allPagesDone() {
         return exhausted && inFlight.isEmpty();
     }
 }

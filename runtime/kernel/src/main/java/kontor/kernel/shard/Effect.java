@@ -69,16 +69,19 @@ public sealed interface Effect {
             @Nullable RunState state,
             @Nullable KontorException refused) implements Effect {
         /** The answer to a request about a schedule, or to a {@link ShardCommand.Watch}. */
-        static Operated done(Object waiter) {
+        @ApiStatus.Internal
+        public static Operated done(Object waiter) {
             return new Operated(waiter, null, null);
         }
 
         /** The answer to an operation that has left its run in this state. */
-        static Operated done(Object waiter, RunState state) {
+        @ApiStatus.Internal
+        public static Operated done(Object waiter, RunState state) {
             return new Operated(waiter, state, null);
         }
 
-        static Operated refusal(Object waiter, KontorException reason) {
+        @ApiStatus.Internal
+        public static Operated refusal(Object waiter, KontorException reason) {
             return new Operated(waiter, null, reason);
         }
     }

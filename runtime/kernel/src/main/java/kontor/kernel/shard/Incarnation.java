@@ -12,6 +12,10 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.Persons;
 import kontor.kernel.port.Store;
+import kontor.kernel.shard.entities.EntityCalls;
+import kontor.kernel.shard.entities.ReservedEntities;
+import kontor.kernel.shard.log.JointLog;
+import kontor.kernel.shard.log.LogTail;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 

@@ -22,6 +22,9 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
+import kontor.kernel.shard.entities.ReservedEntities;
+import kontor.kernel.shard.log.LogTail;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +84,8 @@ public final class NewEntities {
      * Lets a run write an entity directly to the store, and keeps its actor from starting meanwhile: a transaction that has been promised
      * the id could not be refused any more. Returns the action that ends this, or null if the step is for the actor.
      */
-    synchronized @Nullable Runnable beginDirectWrite(EntityRequest request) {
+    @ApiStatus.Internal
+    public synchronized @Nullable Runnable beginDirectWrite(EntityRequest request) {
         var key = new Key(request.noun(), request.id());
         if (isInUse(key, request)) {
             return null;
@@ -97,7 +101,8 @@ public final class NewEntities {
     }
 
     // An actor remembers retried steps.
-    static boolean suits(EntityRequest request) {
+    @ApiStatus.Internal
+    public static boolean suits(EntityRequest request) {
         return creates(request.command()) && request.first();
     }
 

@@ -11,6 +11,8 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.shard.log.Urgency;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The decisions of a shard in one batch: events to be made durable, then effects. */
@@ -54,7 +56,8 @@ public final class Out {
     /** A run that has ended, and its message. */
     public record Over(RunRecord run, Message message) {}
 
-    void over(RunRecord run, Message message) {
+    @ApiStatus.Internal
+    public void over(RunRecord run, Message message) {
         over.add(new Over(run, message));
     }
 
@@ -63,7 +66,8 @@ public final class Out {
         return over;
     }
 
-    void event(ShardEvent event) {
+    @ApiStatus.Internal
+    public void event(ShardEvent event) {
         events.add(event);
         bytes += WriteSizes.event(event);
     }
@@ -80,12 +84,14 @@ public final class Out {
         urgency.runContinues();
     }
 
-    void effect(Effect effect) {
+    @ApiStatus.Internal
+    public void effect(Effect effect) {
         effects.add(effect);
         urgency.note(effect);
     }
 
-    Urgency urgency() {
+    @ApiStatus.Internal
+    public Urgency urgency() {
         return urgency;
     }
 
@@ -95,7 +101,8 @@ public final class Out {
     }
 
     /** Whether the store may lack a change of this run. */
-    boolean mayChange(String run) {
+    @ApiStatus.Internal
+    public boolean mayChange(String run) {
         return underWay == null
                 || !earlier.isEmpty()
                 || Stream.concat(underWay.stream(), events.stream()).anyMatch(event -> changes(event, run));
@@ -132,7 +139,8 @@ public final class Out {
     }
 
     /** Removes the effects that pass a test, which sees each once and in order. */
-    void removeEffects(Predicate<Effect> test) {
+    @ApiStatus.Internal
+    public void removeEffects(Predicate<Effect> test) {
         effects.removeIf(test);
         sorted = 0;
     }
@@ -151,12 +159,14 @@ public final class Out {
     }
 
     /** Whether the next {@link #boundary()} begins another record. */
-    boolean isFull() {
+    @ApiStatus.Internal
+    public boolean isFull() {
         return bytes >= Limits.RECORD;
     }
 
     /** Marks a place between two decisions: a shard that recovers from the events up to here is consistent. */
-    void boundary() {
+    @ApiStatus.Internal
+    public void boundary() {
         if (split && isFull()) {
             earlier.add(drain());
         }

@@ -8,6 +8,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.WriteRule;
 import kontor.kernel.webhook.SubscriptionRules;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The rules that a paused node holds: all but the two that carry out a person's changes to entities and subscriptions.
@@ -26,7 +27,8 @@ public final class PausedRules {
     private PausedRules() {}
 
     /** Returns a queued run with the note that lists show. Earlier versions take it to mean that the run has left no step in doubt. */
-    static RunRecord noted(RunRecord run) {
+    @ApiStatus.Internal
+    public static RunRecord noted(RunRecord run) {
         return run.wasInterrupted() ? run : run.withError(NOTE);
     }
 

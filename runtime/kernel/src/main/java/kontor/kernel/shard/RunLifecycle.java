@@ -10,6 +10,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Undo;
+import kontor.kernel.shard.core.Transition;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -50,7 +51,8 @@ public final class RunLifecycle {
         WAKE,
         CANCEL;
 
-        static Input of(Operation operation) {
+        @ApiStatus.Internal
+        public static Input of(Operation operation) {
             return switch (operation) {
                 case RETRY -> RETRY;
                 case NEWEST -> NEWEST;
@@ -80,7 +82,8 @@ public final class RunLifecycle {
     }
 
     /** Whether a manual operation applies to a run. Its steps only matter for batches and for compensating. */
-    static boolean allows(RunRecord run, List<StepRecord> steps, Operation operation) {
+    @ApiStatus.Internal
+    public static boolean allows(RunRecord run, List<StepRecord> steps, Operation operation) {
         var phase = run.phase();
         boolean applies = transition(phase, Input.of(operation)).isPresent();
         return switch (operation) {

@@ -28,6 +28,45 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.schedule.ScheduleChange;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.ListedRun;
+import kontor.kernel.shard.children.EachSteps;
+import kontor.kernel.shard.children.OpenPages;
+import kontor.kernel.shard.children.PageVisits;
+import kontor.kernel.shard.core.DueWork;
+import kontor.kernel.shard.core.Moment;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.PendingReads;
+import kontor.kernel.shard.core.ResumeRates;
+import kontor.kernel.shard.core.RunWaiters;
+import kontor.kernel.shard.core.ShardContext;
+import kontor.kernel.shard.core.Transition;
+import kontor.kernel.shard.entities.Coordinator;
+import kontor.kernel.shard.entities.Participants;
+import kontor.kernel.shard.gates.AdmittedRuns;
+import kontor.kernel.shard.gates.Askers;
+import kontor.kernel.shard.gates.Batches;
+import kontor.kernel.shard.gates.Debounces;
+import kontor.kernel.shard.gates.Notices;
+import kontor.kernel.shard.gates.PassTable;
+import kontor.kernel.shard.gates.Passes;
+import kontor.kernel.shard.lifecycle.Attempts;
+import kontor.kernel.shard.lifecycle.BatchMembers;
+import kontor.kernel.shard.lifecycle.JointUndoRuns;
+import kontor.kernel.shard.lifecycle.Operations;
+import kontor.kernel.shard.lifecycle.RunCompletion;
+import kontor.kernel.shard.lifecycle.SuspendedRuns;
+import kontor.kernel.shard.lifecycle.UnusedBranches;
+import kontor.kernel.shard.messages.DelayedMessages;
+import kontor.kernel.shard.messages.Inbox;
+import kontor.kernel.shard.messages.Ticks;
+import kontor.kernel.shard.scheduling.Dispatcher;
+import kontor.kernel.shard.scheduling.LoadedRuns;
+import kontor.kernel.shard.scheduling.RecoveryOrder;
+import kontor.kernel.shard.scheduling.RunMemory;
+import kontor.kernel.shard.scheduling.RunQueue;
+import kontor.kernel.shard.scheduling.Runs;
+import kontor.kernel.shard.scheduling.TurnOrder;
+import kontor.kernel.shard.scheduling.Turns;
+import kontor.kernel.shard.scheduling.WaitingRows;
 import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -46,8 +85,8 @@ public final class ShardMachine {
     private final ShardContext context;
     private final RunMemory memory;
     // Apart, so that a flood of timers does not hold up the runs whose message or answer has come.
-    private final Backlog timers;
-    private final Backlog answers;
+    private final DueWork timers;
+    private final DueWork answers;
     private final Turns turns;
     private final RunQueue queue;
     private final PendingReads reads;
@@ -75,7 +114,7 @@ public final class ShardMachine {
     private final Attempts attempts;
     private final UnusedBranches unused;
     private final SuspendedRuns suspended;
-    private final HeldRuns held;
+    private final JointUndoRuns jointUndo;
     private final Operations operations;
     private final BatchMembers members;
 
@@ -121,8 +160,8 @@ public final class ShardMachine {
             int maxWaiting) {
         this.memory = memory;
         context = new ShardContext(settings.shard(), settings.shards(), model, jitter, clock, guard);
-        timers = new Backlog(settings.wakeWindow());
-        answers = new Backlog(settings.wakeWindow());
+        timers = new DueWork(settings.wakeWindow());
+        answers = new DueWork(settings.wakeWindow());
         reads = new PendingReads(answers);
         turns = new Turns(memory);
         queue = new RunQueue(context, reads, turns, settings.maxRuns(), maxWaiting, settings.wakeWindow());
@@ -158,9 +197,10 @@ public final class ShardMachine {
         unused = new UnusedBranches(context, outbox, notices, completion);
         suspended = new SuspendedRuns(
                 context, reads, table, passes, batches, each, order, dispatcher, runs, completion, unused);
-        held = new HeldRuns(context, outbox, visits, runs, completion, suspended);
+        jointUndo = new JointUndoRuns(context, outbox, visits, runs, completion, suspended);
         operations = new Operations(context, reads, batches, runs, completion, suspended);
-        members = new BatchMembers(context, outbox, table, notices, batches, runs, suspended, operations, unused, held);
+        members = new BatchMembers(
+                context, outbox, table, notices, batches, runs, suspended, operations, unused, jointUndo);
     }
 
     /**
@@ -393,20 +433,18 @@ public final class ShardMachine {
         queue.proceed(out);
     }
 
-    private void begin(Backlog backlog, Instant now, Out out) {
-        for (var due = backlog.next(this::load); due != null; due = backlog.next(this::load)) {
+    private void begin(DueWork work, Instant now, Out out) {
+        for (var due = work.next(this::load); due != null; due = work.next(this::load)) {
             if (due.message() != null && context.pauses().isNodePaused()) {
-                backlog.defer(due);
+                work.defer(due);
             } else if (due.message() instanceof Message message) {
-                if (backlog.isFlood()
-                        && message.cause() != null
-                        && message.cause().rule() instanceof String rule) {
+                if (work.isFlood() && message.cause() != null && message.cause().rule() instanceof String rule) {
                     queue.noteFlood(rule);
                 }
                 delayed.send(due.at(), message, now, out);
             } else if (due.run() instanceof String run) {
                 if (runs.isLoaded(run)) {
-                    backlog.finished(run);
+                    work.finished(run);
                 } else {
                     reads.request(run, out);
                 }
@@ -443,7 +481,7 @@ public final class ShardMachine {
             // A recovery cannot see that without the run's steps.
             dispatcher.forget(run, out);
         }
-        if (members.loaded(run, active, now, out) || held.loaded(run, active, Moment.of(now), out)) {
+        if (members.loaded(run, active, now, out) || jointUndo.loaded(run, active, Moment.of(now), out)) {
             visits.changed(run, out);
             operations.readAgain(run, now, out);
         } else if (!operations.loaded(active, now, out)) {
@@ -466,7 +504,7 @@ public final class ShardMachine {
         } else if (reads.isCurrent(run, out)) {
             operations.refuse(run, noRun(run), out);
             members.loaded(run, null, now, out);
-            held.loaded(run, null, Moment.of(now), out);
+            jointUndo.loaded(run, null, Moment.of(now), out);
             waiters.ended(run, out);
             if (runs.isQueued(run)) {
                 dispatcher.forget(run, out);

@@ -17,6 +17,7 @@ import kontor.kernel.run.EmbedRule;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.run.WriteRule;
+import kontor.kernel.shard.messages.Listener;
 
 /**
  * The result that a write over HTTP would have. It comes from the decisions that an entity and a shard make for the

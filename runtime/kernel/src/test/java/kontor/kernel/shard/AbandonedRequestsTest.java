@@ -26,6 +26,7 @@ import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
+import kontor.kernel.shard.entities.EntityCalls;
 import kontor.kernel.words.Warehouse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -21,6 +21,7 @@ import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
+import kontor.kernel.shard.entities.EntityRouting;
 import kontor.kernel.words.Warehouse;
 import kontor.sdk.Unique;
 import kontor.sdk.words.Noun;

@@ -21,6 +21,7 @@ import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
+import kontor.kernel.shard.core.Outbox;
 import kontor.kernel.words.$;
 import kontor.kernel.words.Warehouse;
 import kontor.sdk.Business;

@@ -22,6 +22,7 @@ import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.Effect.Result;
+import kontor.kernel.shard.scheduling.RunMemory;
 import kontor.kernel.words.$;
 import kontor.kernel.words.Warehouse;
 import kontor.sdk.Business;

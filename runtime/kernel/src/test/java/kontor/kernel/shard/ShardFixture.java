@@ -22,6 +22,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.core.Transition;
 import kontor.kernel.words.Warehouse;
 import org.jspecify.annotations.Nullable;
 

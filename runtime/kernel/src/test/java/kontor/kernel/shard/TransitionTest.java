@@ -34,6 +34,7 @@ import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Undo;
+import kontor.kernel.shard.core.Transition;
 import kontor.kernel.words.$;
 import kontor.kernel.words.Warehouse;
 import kontor.sdk.Business;
@@ -92,7 +93,7 @@ class TransitionTest {
                                 shard.finish(RUN, new End.Blocked("KON-5102", "no code fits"));
                                 shard.tell(new ShardCommand.OperateRun(RUN, Operation.UNDO, null, "waiter"));
                             },
-                            shard -> signal(shard, new GateSignal.Held(RUN, RUN, 0, 0, false)),
+                            shard -> signal(shard, new GateSignal.AwaitsParent(RUN, RUN, 0, 0, false)),
                             shard -> signal(
                                     shard,
                                     new GateSignal.Relay(

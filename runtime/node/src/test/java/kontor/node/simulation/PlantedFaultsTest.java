@@ -44,7 +44,7 @@ class PlantedFaultsTest {
         ASKER_THAT_KEEPS_ITS_PERMIT(
                 Promise.NOBODY_STALLS_ON_ITS_ASKER,
                 2,
-                KERNEL + "shard/Passes",
+                KERNEL + "shard/gates/Passes",
                 "Askers.isInTheWay(pass, context.model())",
                 "false");
 

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import java.math.BigInteger;
 import java.util.Locale;
@@ -7,10 +7,8 @@ import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.apache.pekko.util.Version;
-import org.jetbrains.annotations.ApiStatus;
 
 /** Reads and orders the values of {@code cluster.app-version}. */
-@ApiStatus.Internal
 public final class AppVersions {
     /** A number after a dash or a plus counts commits or builds, as in the output of {@code git describe}. */
     private static final Pattern NUMBERED = Pattern.compile("(\\d+(?:[-+.]\\d+)*)([-+.].*|)");
@@ -39,7 +37,7 @@ public final class AppVersions {
     }
 
     /** Whether a version can be older or newer than another, unlike a word or the hash of a commit. */
-    static boolean isOrdered(String version) {
+    public static boolean isOrdered(String version) {
         return NUMBERED.matcher(version).matches();
     }
 

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -11,24 +11,24 @@ import org.jspecify.annotations.Nullable;
  * The machine's clock, for as long as it agrees with the database's. Otherwise it is the last credible time of the
  * database plus the time that has elapsed since. Each reading makes that comparison, so a jump never shows.
  */
-final class CheckedClock implements InstantSource {
+public final class CheckedClock implements InstantSource {
     /** Two nodes then differ by less than the ten seconds that live streams look back. */
-    static final Duration TOLERANCE = Duration.ofSeconds(5);
+    public static final Duration TOLERANCE = Duration.ofSeconds(5);
 
     /** The nodes of a process share the machine's clock, and so its correction. */
-    static final CheckedClock OF_PROCESS = new CheckedClock(Clock.systemUTC(), System::nanoTime);
+    public static final CheckedClock OF_PROCESS = new CheckedClock(Clock.systemUTC(), System::nanoTime);
 
     private final InstantSource machine;
     private final LongSupplier nanos;
     private volatile @Nullable Reference reference;
 
     /** A time of the database, and the moment at which it was known on the monotonic clock. */
-    record Reading(Instant time, long nanos) {}
+    public record Reading(Instant time, long nanos) {}
 
     /** A reading is confirmed if the machine's clock has agreed with it, or with one from which it follows. */
     private record Reference(Reading reading, boolean confirmed) {}
 
-    CheckedClock(InstantSource machine, LongSupplier nanos) {
+    public CheckedClock(InstantSource machine, LongSupplier nanos) {
         this.machine = machine;
         this.nanos = nanos;
     }
@@ -48,7 +48,7 @@ final class CheckedClock implements InstantSource {
      * Returns by how much {@link #instant} may be ahead. If the clocks have never agreed, either may be the right one,
      * and a timer waits for both.
      */
-    Duration doubt() {
+    public Duration doubt() {
         var known = reference;
         if (known == null || known.confirmed()) {
             return Duration.ZERO;
@@ -58,7 +58,7 @@ final class CheckedClock implements InstantSource {
     }
 
     /** Takes the database's time into account, unless it is that clock which has jumped. */
-    synchronized Reading observe(Instant database) {
+    public synchronized Reading observe(Instant database) {
         var reading = new Reading(database, nanos.getAsLong());
         var known = reference;
         if (agree(machine.instant(), database)) {
@@ -70,12 +70,12 @@ final class CheckedClock implements InstantSource {
     }
 
     /** Returns how far the machine's clock is ahead of the clock that was read. */
-    Duration lead(Reading reading) {
+    public Duration lead(Reading reading) {
         return Duration.between(current(reading), machine.instant());
     }
 
     /** Returns to the machine's clock. */
-    synchronized void forget() {
+    public synchronized void forget() {
         reference = null;
     }
 

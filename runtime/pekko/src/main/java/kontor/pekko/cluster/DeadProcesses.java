@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Declares a node dead as soon as its machine refuses connections to its port: its process has ended. A node that is only silent may be
  * paused or cut off, and is left to the split-brain resolver, which waits for it.
  */
-final class DeadProcesses {
+public final class DeadProcesses {
     private static final Logger LOG = LoggerFactory.getLogger(DeadProcesses.class);
 
     /** A port must be closed twice with this pause in between, so that a proxy may restart. */
@@ -46,7 +46,7 @@ final class DeadProcesses {
         this.takeover = takeover;
     }
 
-    static void watch(ActorSystem<?> system, @Nullable RosterSeat seat, Takeover takeover) {
+    public static void watch(ActorSystem<?> system, @Nullable RosterSeat seat, Takeover takeover) {
         var processes = new DeadProcesses(system, seat, takeover);
         var behavior = Behaviors.receiveMessage(event -> {
             processes.notice(event);

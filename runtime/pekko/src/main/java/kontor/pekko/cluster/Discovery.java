@@ -1,9 +1,10 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import kontor.kernel.port.Roster;
+import kontor.pekko.ListedNodes;
 import org.apache.pekko.cluster.Cluster;
 
 /** The way in which a starting node finds its cluster. */

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kontor.pekko.NodeReports.Phase;
+import kontor.pekko.cluster.NodeReports.Phase;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.cluster.Cluster;
@@ -27,7 +27,7 @@ import scala.jdk.javaapi.CollectionConverters;
  *
  * <p>The coordinator asks for moves once a second. The shards of a dead node have no home, and are placed at once.
  */
-final class GradualAllocation implements ActorSystemDependentAllocationStrategy {
+public final class GradualAllocation implements ActorSystemDependentAllocationStrategy {
     /** A joining node gets this fraction of all shards in each second, which gives its JIT compilers about a minute. */
     private static final int JOINING_DIVISOR = 128;
 
@@ -39,7 +39,7 @@ final class GradualAllocation implements ActorSystemDependentAllocationStrategy 
     private final Cluster cluster;
     private final ActorSystemDependentAllocationStrategy leastShards;
 
-    GradualAllocation(ActorSystem system, int shards, NodeReports reports) {
+    public GradualAllocation(ActorSystem system, int shards, NodeReports reports) {
         this.shards = shards;
         this.reports = reports;
         this.cluster = Cluster.get(system);

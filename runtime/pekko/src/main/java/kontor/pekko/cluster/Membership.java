@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +8,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import kontor.kernel.port.Gateway;
+import kontor.pekko.Announcement;
+import kontor.pekko.ClusterSettings;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.Address;
@@ -26,7 +28,7 @@ import org.apache.pekko.cluster.typed.Subscribe;
 import org.jspecify.annotations.Nullable;
 
 /** This node's membership in the cluster: joining, the list of members, and leadership. */
-final class Membership {
+public final class Membership {
     /** The threads of Pekko's own cluster actors, on which no shard or entity queues. */
     static final String DISPATCHER = "pekko.actor.internal-dispatcher";
 
@@ -35,7 +37,7 @@ final class Membership {
     private final @Nullable ClusterSettings settings;
     private volatile Map<Address, Integer> shards = Map.of();
 
-    Membership(ActorSystem<?> system, @Nullable ClusterSettings settings) {
+    public Membership(ActorSystem<?> system, @Nullable ClusterSettings settings) {
         this.system = system;
         this.cluster = Cluster.get(system);
         this.settings = settings;
@@ -45,7 +47,7 @@ final class Membership {
      * Joins the cluster or forms one, and returns when the node is a member. Fails with KON-1205 on a timeout, and with KON-1206 if
      * the cluster rejects the node.
      */
-    void join(@Nullable RosterSeat seat) {
+    public void join(@Nullable RosterSeat seat) {
         var self = cluster.selfMember().address();
         if (settings == null) {
             cluster.manager().tell(Join.create(self));
@@ -104,14 +106,14 @@ final class Membership {
     }
 
     /** Describes why the node has left the cluster. */
-    static String describe(CoordinatedShutdown.Reason reason) {
+    public static String describe(CoordinatedShutdown.Reason reason) {
         return reason instanceof CoordinatedShutdown.ClusterDowningReason$
                 ? "the other nodes considered it dead, or it found itself on the losing side of a split"
                 : reason.getClass().getSimpleName().replace("Reason$", "");
     }
 
     /** Runs the action whenever a node has left or is considered dead. Requests to that node will never be answered. */
-    void onRemoved(Runnable action) {
+    public void onRemoved(Runnable action) {
         Behavior<ClusterEvent.MemberRemoved> departures = Behaviors.receiveMessage(_ -> {
             action.run();
             return Behaviors.same();
@@ -121,7 +123,7 @@ final class Membership {
     }
 
     /** Runs the action once or twice when another node is declared dead. */
-    void onDead(Consumer<Address> action) {
+    public void onDead(Consumer<Address> action) {
         Behavior<ClusterEvent.MemberEvent> deaths = Behaviors.receiveMessage(event -> {
             // The gossip may skip the state in which a node is down.
             boolean dead = event instanceof ClusterEvent.MemberRemoved removed
@@ -137,7 +139,7 @@ final class Membership {
     }
 
     /** Whether every member has a role. Nodes of earlier versions lack those that came later. */
-    static boolean allHave(ActorSystem<?> system, String role) {
+    public static boolean allHave(ActorSystem<?> system, String role) {
         for (var member : Cluster.get(system).state().getMembers()) {
             if (!member.hasRole(role)) {
                 return false;
@@ -147,7 +149,7 @@ final class Membership {
     }
 
     /** Returns what the other members have announced, except those that are on their way in or out. */
-    List<Announcement> announcements() {
+    public List<Announcement> announcements() {
         var self = cluster.selfMember();
         var all = new ArrayList<Announcement>();
         for (var member : cluster.state().getMembers()) {
@@ -159,7 +161,7 @@ final class Membership {
     }
 
     /** Refused with KON-1290 if a member that is not on its way out has a higher application version. */
-    void requireHighestVersion() {
+    public void requireHighestVersion() {
         var own = cluster.selfMember().appVersion().version();
         var staying = Set.of(MemberStatus.joining(), MemberStatus.weaklyUp(), MemberStatus.up());
         for (var member : cluster.state().getMembers()) {
@@ -175,13 +177,13 @@ final class Membership {
     }
 
     /** Whether this node is the leader. During a partition, two nodes may both believe that they are. */
-    boolean isLeader() {
+    public boolean isLeader() {
         return cluster.selfMember().address().equals(cluster.state().getLeader());
     }
 
     /** Returns why this node is not a working member of the cluster, or null if it is one. */
     @Nullable
-    String trouble() {
+    public String trouble() {
         var status = cluster.selfMember().status();
         if (status != MemberStatus.up()) {
             return "this node is " + word(status);
@@ -202,7 +204,7 @@ final class Membership {
     }
 
     /** The nodes, this one first. */
-    List<Gateway.Member> members(int own, NodeReports reports) {
+    public List<Gateway.Member> members(int own, NodeReports reports) {
         var self = cluster.selfMember();
         ClusterEvent.CurrentClusterState state = cluster.state();
         var unreachable = state.getUnreachable();
@@ -221,7 +223,7 @@ final class Membership {
     }
 
     /** Returns the member with an address, or null if there is none. */
-    static @Nullable Member memberAt(ClusterEvent.CurrentClusterState state, Address address) {
+    public static @Nullable Member memberAt(ClusterEvent.CurrentClusterState state, Address address) {
         for (var member : state.getMembers()) {
             if (member.address().equals(address)) {
                 return member;

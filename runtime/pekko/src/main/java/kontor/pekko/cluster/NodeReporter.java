@@ -1,14 +1,17 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import kontor.pekko.NodeReports.Phase;
+import kontor.pekko.cluster.NodeReports.Phase;
+import kontor.pekko.node.NodeContext;
+import kontor.pekko.peer.Bundles;
+import kontor.pekko.peer.PeerMessage;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Tells the cluster whether this node wants shards, and whether it is busy. */
-final class NodeReporter {
+public final class NodeReporter {
     private static final Logger LOG = LoggerFactory.getLogger(NodeReporter.class);
 
     /** With fewer records between two reports, a moving shard delays hardly any caller. */
@@ -27,14 +30,14 @@ final class NodeReporter {
     private int calmReports = BUSY_REPORTS;
     private volatile boolean leaving;
 
-    NodeReporter(NodeContext node, NodeReports reports, BooleanSupplier isReady) {
+    public NodeReporter(NodeContext node, NodeReports reports, BooleanSupplier isReady) {
         this.node = node;
         this.reports = reports;
         this.isReady = isReady;
     }
 
     /** To be called every second. */
-    synchronized void report() {
+    public synchronized void report() {
         long before = records;
         records = node.status().records();
         calmReports = records - before >= BUSY_RECORDS ? 0 : Math.min(BUSY_REPORTS, calmReports + 1);
@@ -46,7 +49,7 @@ final class NodeReporter {
      * Gives the shards of a busy cluster's node away gradually. Returns when it has none, when no node is ready for them, or after 25
      * seconds. Pekko hands over the rest at once when the node stops.
      */
-    void handOver() throws InterruptedException {
+    public void handOver() throws InterruptedException {
         // A coordinator of an earlier version would not move them.
         if (!isBusyBesideOthers() || !Membership.allHave(node.system(), Bundles.ROLE)) {
             return;
@@ -61,12 +64,12 @@ final class NodeReporter {
     }
 
     /** Whether the cluster is busy, and has another node that is ready. */
-    boolean isBusyBesideOthers() {
+    public boolean isBusyBesideOthers() {
         return reports.isAnyBusy() && hasSuccessor();
     }
 
     /** Whether another node is ready. */
-    boolean hasSuccessor() {
+    public boolean hasSuccessor() {
         var cluster = Cluster.get(node.system());
         for (var member : cluster.state().getMembers()) {
             if (!member.equals(cluster.selfMember()) && reports.phaseOf(member) == Phase.READY) {

@@ -1,19 +1,21 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import kontor.pekko.peer.Bundles;
+import kontor.pekko.peer.PeerMessage;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.cluster.Member;
 
 /** The states that the nodes of the cluster have reported lately, including this one. */
-final class NodeReports {
+public final class NodeReports {
     private static final Duration VALIDITY = Duration.ofSeconds(5);
 
     private final Map<Address, Received> reports = new ConcurrentHashMap<>();
 
     /** Whether a node wants shards. */
-    enum Phase {
+    public enum Phase {
         /** It is starting or in trouble. It keeps its shards, and gets more only if no node is ready. */
         UNREADY,
         READY,
@@ -27,7 +29,7 @@ final class NodeReports {
         }
     }
 
-    void put(Address node, PeerMessage.Report report) {
+    public void put(Address node, PeerMessage.Report report) {
         reports.values().removeIf(received -> !received.isValid());
         reports.put(node, new Received(report, System.nanoTime()));
     }

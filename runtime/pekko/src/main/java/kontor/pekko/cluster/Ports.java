@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -9,19 +9,19 @@ import java.net.UnknownHostException;
 import org.apache.pekko.actor.Address;
 
 /** Tries to connect to the port of another node. */
-final class Ports {
+public final class Ports {
     private static final int PROBE_MILLIS = 500;
     private static final int DESCRIBE_MILLIS = 1_000;
 
     private Ports() {}
 
-    enum State {
+    public enum State {
         OPEN,
         CLOSED,
         SILENT
     }
 
-    static State probe(Address address) {
+    public static State probe(Address address) {
         try {
             connect(address, PROBE_MILLIS);
             return State.OPEN;
@@ -33,7 +33,7 @@ final class Ports {
     }
 
     /** Returns whether a process keeps a connection to this node open. A proxy with nothing behind it closes it. */
-    static boolean isServed(String node) {
+    public static boolean isServed(String node) {
         int colon = node.lastIndexOf(':');
         try (var socket = new Socket()) {
             socket.connect(
@@ -55,7 +55,7 @@ final class Ports {
     }
 
     /** Describes a node that this one could not join. */
-    static String describe(Address address) {
+    public static String describe(Address address) {
         try {
             connect(address, DESCRIBE_MILLIS);
             return "can be connected to, but did not let this node in";

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** This node's entry in the store's {@link Roster}. The node is a member for as long as it has the entry. */
-final class RosterSeat extends Setup implements AutoCloseable {
+public final class RosterSeat extends Setup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RosterSeat.class);
 
     /** After all nodes were killed, a new cluster forms this much later at the earliest. */
@@ -28,11 +28,11 @@ final class RosterSeat extends Setup implements AutoCloseable {
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private volatile Roster.@Nullable Node taken;
 
-    RosterSeat(Roster roster) {
+    public RosterSeat(Roster roster) {
         this.roster = roster;
     }
 
-    static Roster.Node nodeOf(Member member) {
+    public static Roster.Node nodeOf(Member member) {
         var address = member.address();
         return new Roster.Node(
                 address.getHost().orElseThrow() + ":" + address.getPort().orElseThrow(),
@@ -84,7 +84,7 @@ final class RosterSeat extends Setup implements AutoCloseable {
     }
 
     /** Expels members, unless they have expelled this node first. Returns whether it remains. Fails if the store does. */
-    boolean expel(Collection<Member> members) {
+    public boolean expel(Collection<Member> members) {
         var self = taken;
         return self != null
                 && roster.expel(self, members.stream().map(RosterSeat::nodeOf).toList());

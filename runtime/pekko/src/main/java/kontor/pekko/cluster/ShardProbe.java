@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import java.time.Duration;
 import java.util.BitSet;
@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import kontor.pekko.Routed;
+import kontor.pekko.node.NodeContext;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Checks that this node can reach the shards, wherever they are: all of them once at startup, then one per second in turn. Every
  * few seconds it also finds out which node has which shards.
  */
-final class ShardProbe {
+public final class ShardProbe {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     /** Longer than a failover: the shards of a node that died may fail to answer without this node being at fault. */
     private static final Duration MAX_SILENCE = Duration.ofSeconds(20);
@@ -34,14 +36,14 @@ final class ShardProbe {
     private long lastAnswer = System.nanoTime();
     private int turn;
 
-    ShardProbe(NodeContext node, Membership membership, EntityTypeKey<Routed> key) {
+    public ShardProbe(NodeContext node, Membership membership, EntityTypeKey<Routed> key) {
         this.node = node;
         this.membership = membership;
         this.key = key;
     }
 
     /** To be called every second. */
-    void probe() {
+    public void probe() {
         var shards = node.settings().shards();
         var missing = missing();
         if (missing.isEmpty()) {
@@ -67,7 +69,7 @@ final class ShardProbe {
     }
 
     /** Completes when a shard is up, wherever it is. Fails after a few seconds. */
-    static CompletionStage<Boolean> ping(ActorSystem<?> system, ActorRef<Routed> region, int shard) {
+    public static CompletionStage<Boolean> ping(ActorSystem<?> system, ActorRef<Routed> region, int shard) {
         return AskPattern.ask(region, replyTo -> new Routed.Ping(shard, replyTo), TIMEOUT, system.scheduler());
     }
 
@@ -77,7 +79,7 @@ final class ShardProbe {
     }
 
     /** Returns the problem, or null if the shards answer. */
-    synchronized @Nullable String trouble() {
+    public synchronized @Nullable String trouble() {
         var shards = node.settings().shards();
         if (answered.cardinality() < shards) {
             return answered.cardinality() + " of " + shards + " shards have answered";

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import java.time.Duration;
 import java.util.Set;
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Gives the shards of a dead node precedence over a backlog of runs. Moving a shard takes some twenty round trips, one after the other, and
  * on a busy node each of them would queue behind the steps of all runs.
  */
-final class Takeover {
+public final class Takeover {
     private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
 
     /** Up to this many executing runs are no backlog, and continue. */
@@ -35,7 +35,7 @@ final class Takeover {
     private volatile CompletableFuture<Boolean> over = CompletableFuture.completedFuture(true);
 
     /** Creates a takeover that holds runs back for {@code longest} at most, whether or not the shards answer. */
-    Takeover(int shards, IntFunction<CompletionStage<?>> ping, IntSupplier executing, Duration longest) {
+    public Takeover(int shards, IntFunction<CompletionStage<?>> ping, IntSupplier executing, Duration longest) {
         this.shards = shards;
         this.ping = ping;
         this.executing = executing;
@@ -43,7 +43,7 @@ final class Takeover {
     }
 
     /** To be called when a node is declared dead. */
-    synchronized void begin() {
+    public synchronized void begin() {
         if (over.isDone()) {
             over = new CompletableFuture<Boolean>().completeOnTimeout(false, longest.toMillis(), TimeUnit.MILLISECONDS);
             Set<Integer> silent = ConcurrentHashMap.newKeySet();
@@ -72,7 +72,7 @@ final class Takeover {
     }
 
     /** Blocks a run's thread during a takeover, if the node has a backlog. */
-    void giveWay() {
+    public void giveWay() {
         var end = over;
         if (!end.isDone() && executing.getAsInt() > FEW_RUNS) {
             end.join();

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.entity;
 
 import java.time.Duration;
 import java.util.Objects;
@@ -19,7 +19,12 @@ import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.ShardCommand;
-import kontor.pekko.LocalShards.LocalShard;
+import kontor.pekko.Routed;
+import kontor.pekko.feed.MessageMatcher;
+import kontor.pekko.node.NodeContext;
+import kontor.pekko.shard.LocalShards.LocalShard;
+import kontor.pekko.shard.Redelivery;
+import kontor.pekko.shard.ShardActor;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -39,7 +44,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The actor of an entity. It carries out what its {@link EntityMachine} decides. */
-final class EntityActor extends EventSourcedEntity<Routed> {
+public final class EntityActor extends EventSourcedEntity<Routed> {
     private static final Logger LOG = LoggerFactory.getLogger(EntityActor.class);
 
     /** The idle timeout of an entity that has received only one step, as most have during an {@code each}. */
@@ -97,7 +102,7 @@ final class EntityActor extends EventSourcedEntity<Routed> {
         this.current = new MachineHost(EntityState.NONE);
     }
 
-    static Behavior<Routed> create(
+    public static Behavior<Routed> create(
             ActorRef<ClusterSharding.ShardCommand> sharding,
             NodeContext node,
             LocalShard shard,
@@ -253,7 +258,7 @@ final class EntityActor extends EventSourcedEntity<Routed> {
      * Announces the messages caused by a durable write if no rule listens to them. The shard announces the others with their
      * runs.
      */
-    static void announce(NodeContext node, Stored stored) {
+    public static void announce(NodeContext node, Stored stored) {
         node.status().meters().written(stored.noun());
         for (var one : stored.caused()) {
             if (!one.pending()) {

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.entity;
 
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -11,10 +11,12 @@ import kontor.kernel.model.Model;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
-import kontor.kernel.shard.EntityRouting;
 import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.ShardCommand;
-import kontor.pekko.LocalShards.LocalShard;
+import kontor.kernel.shard.entities.EntityRouting;
+import kontor.pekko.Routed;
+import kontor.pekko.node.NodeContext;
+import kontor.pekko.shard.LocalShards.LocalShard;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.jspecify.annotations.Nullable;
 
@@ -24,20 +26,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param own the run's shard, or the entity's if the run is on another node
  */
-record EntityCall(NodeContext node, Model model, LocalShard own, EntityRequest request) implements EntityRouting.Host {
+public record EntityCall(NodeContext node, Model model, LocalShard own, EntityRequest request)
+        implements EntityRouting.Host {
     /** The epoch of a single node. */
     private static final long ONLY_EPOCH = 1;
 
-    CompletionStage<EntityAnswer> inside() {
+    public CompletionStage<EntityAnswer> inside() {
         return new EntityRouting(this, request).inside(ownerOf(own));
     }
 
-    CompletionStage<EntityAnswer> elsewhere() {
+    public CompletionStage<EntityAnswer> elsewhere() {
         return new EntityRouting(this, request).elsewhere();
     }
 
     /** Asks an entity of another shard to take part in a transaction. */
-    CompletionStage<EntityAnswer> prepare() {
+    public CompletionStage<EntityAnswer> prepare() {
         var shard = node.localShards().of(node.shardOf(request.id())).getNow(null);
         if (shard == null || !shard.incarnation().hasNeighbours()) {
             return ask(request);
@@ -51,7 +54,7 @@ record EntityCall(NodeContext node, Model model, LocalShard own, EntityRequest r
     }
 
     /** Takes a step that has arrived from another node. If its shard has moved on, the region forwards it. */
-    static CompletionStage<EntityAnswer> arrived(NodeContext node, EntityRequest request) {
+    public static CompletionStage<EntityAnswer> arrived(NodeContext node, EntityRequest request) {
         var shard = node.localShards().of(node.shardOf(request.id())).getNow(null);
         if (shard == null || !EntityRouting.mayCreate(request)) {
             return askRegion(node, request);
@@ -139,7 +142,7 @@ record EntityCall(NodeContext node, Model model, LocalShard own, EntityRequest r
         });
     }
 
-    static CompletionStage<EntityAnswer> askRegion(NodeContext node, EntityRequest step) {
+    public static CompletionStage<EntityAnswer> askRegion(NodeContext node, EntityRequest step) {
         return AskPattern.<Routed, EntityAnswer>ask(
                 node.region(),
                 replyTo -> new Routed.Step(step, replyTo),

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.entity;
 
 import java.time.Duration;
 import kontor.kernel.entity.Entities;

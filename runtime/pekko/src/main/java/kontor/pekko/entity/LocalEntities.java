@@ -1,17 +1,18 @@
-package kontor.pekko;
+package kontor.pekko.entity;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.run.RunHost.EntityAnswer;
+import kontor.pekko.Routed;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Routes a run's steps to the entities of its own shard. A step never leaves the node, and goes directly to an entity that is in
  * memory.
  */
-final class LocalEntities {
+public final class LocalEntities {
     private final ActorRef<Routed> shard;
     private final Map<Key, ActorRef<Routed>> loaded = new HashMap<>();
 
@@ -21,11 +22,11 @@ final class LocalEntities {
     record Caller(CompletableFuture<EntityAnswer> answer) {}
 
     /** Pekko's shard starts entities, and buffers the messages for one that is passivating. */
-    LocalEntities(ActorRef<Routed> shard) {
+    public LocalEntities(ActorRef<Routed> shard) {
         this.shard = shard;
     }
 
-    synchronized void tell(Routed.ForEntity step) {
+    public synchronized void tell(Routed.ForEntity step) {
         loaded.getOrDefault(new Key(step.noun(), step.id()), shard).tell(step);
     }
 

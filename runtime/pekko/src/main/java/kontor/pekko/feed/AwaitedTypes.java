@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.feed;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -12,13 +12,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Waiting;
+import kontor.pekko.node.Batches;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The message types that runs of this node wait for, and the work of the {@link MessageMatcher} that has not begun. At most one
  * query per queue is in flight; it covers everything that was queued before it.
  */
-final class AwaitedTypes {
+public final class AwaitedTypes {
     /** The messages for which no waits have been looked up, by type. */
     final Batches<String, Message> messages = new Batches<>(ArrayList::new);
 
@@ -46,7 +47,7 @@ final class AwaitedTypes {
     }
 
     /** A wait, and its shard's receivers of the result and of each failure. A repeated search has none, and only reports a match. */
-    record Search(
+    public record Search(
             Waiting waiting,
             @Nullable Consumer<Optional<Message>> result,
             @Nullable Runnable failed) {}

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.feed;
 
 import java.time.Duration;
 import java.util.HashSet;
@@ -20,6 +20,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.Translation;
 import kontor.kernel.port.Write;
 import kontor.kernel.where.ChangeTopics;
+import kontor.pekko.peer.PeerMessage;
 import org.apache.pekko.actor.Address;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Tells the live queries of all nodes about the writes of this one. A node with listeners says so every second, and gets the topics of the
  * others' writes in return. Nothing is computed or sent while no node listens. A notice may be lost, so listeners must also poll slowly.
  */
-final class ChangeFeed {
+public final class ChangeFeed {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeFeed.class);
 
     /** The writes of this time share a notice. */
@@ -52,30 +53,30 @@ final class ChangeFeed {
     private long erasures;
 
     /** The way to the other nodes. */
-    record Links(BiConsumer<Address, PeerMessage> send, Consumer<PeerMessage> broadcast) {}
+    public record Links(BiConsumer<Address, PeerMessage> send, Consumer<PeerMessage> broadcast) {}
 
-    ChangeFeed(Supplier<Model> model, Links links) {
+    public ChangeFeed(Supplier<Model> model, Links links) {
         this.model = model;
         this.links = links;
         this.survey = new CommitSurvey(links, this::announce);
     }
 
-    CommitSurvey survey() {
+    public CommitSurvey survey() {
         return survey;
     }
 
-    int otherListeningNodes() {
+    public int otherListeningNodes() {
         return leases.size();
     }
 
-    AutoCloseable listen(Consumer<Set<Integer>> listener) {
+    public AutoCloseable listen(Consumer<Set<Integer>> listener) {
         listeners.add(listener);
         links.broadcast.accept(new PeerMessage.Listening());
         return () -> listeners.remove(listener);
     }
 
     /** To be called every second, with the store's count of erasures. An erasure changes what rows show without writing them. */
-    synchronized void tick(long erased) {
+    public synchronized void tick(long erased) {
         leases.values().removeIf(since -> System.nanoTime() - since > LEASE.toNanos());
         if (!listeners.isEmpty()) {
             links.broadcast.accept(new PeerMessage.Listening());
@@ -87,7 +88,7 @@ final class ChangeFeed {
     }
 
     /** Announces a write once it has completed. One that has failed may have been stored all the same. */
-    CompletionStage<Void> after(Write write, CompletionStage<Void> completion) {
+    public CompletionStage<Void> after(Write write, CompletionStage<Void> completion) {
         return completion.whenComplete((_, _) -> {
             if (!listeners.isEmpty() || !leases.isEmpty()) {
                 written.add(write);
@@ -130,14 +131,14 @@ final class ChangeFeed {
     }
 
     /** Renews a node's lease. One that had none may have missed any write. */
-    void listening(Address node) {
+    public void listening(Address node) {
         if (leases.put(node, System.nanoTime()) == null) {
             links.send.accept(node, new PeerMessage.Changed(List.copyOf(EVERYTHING)));
         }
     }
 
     /** Passes topics to the listeners of this node. */
-    void deliver(Set<Integer> topics) {
+    public void deliver(Set<Integer> topics) {
         for (var listener : listeners) {
             try {
                 listener.accept(topics);

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.feed;
 
 import java.time.Duration;
 import java.util.Collection;
@@ -13,12 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import kontor.pekko.peer.PeerMessage;
 import org.apache.pekko.actor.Address;
 
 /** Reaches the {@link OpenCommits} of all nodes, and answers for those of this one. */
-final class CommitSurvey {
+public final class CommitSurvey {
     /** The cluster role of the nodes that answer. Those of earlier versions lack it. */
-    static final String ROLE = "reports-commits";
+    public static final String ROLE = "reports-commits";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -32,7 +33,7 @@ final class CommitSurvey {
             new AtomicLong(ThreadLocalRandom.current().nextLong());
 
     /** The marks of the nodes that have shards, and whether they speak for all shards. */
-    record Marks(Set<OpenCommits.Mark> all, boolean isComplete) {
+    public record Marks(Set<OpenCommits.Mark> all, boolean isComplete) {
         static Marks of(Collection<OpenCommits.Mark> answers, int shards) {
             var all = answers.stream().filter(mark -> !mark.shards().isEmpty()).collect(Collectors.toSet());
             return new Marks(
@@ -44,11 +45,11 @@ final class CommitSurvey {
                             == shards);
         }
 
-        boolean isQuiet() {
+        public boolean isQuiet() {
             return isComplete && all.stream().noneMatch(OpenCommits.Mark::open);
         }
 
-        boolean canBecomeQuiet() {
+        public boolean canBecomeQuiet() {
             return isComplete && all.stream().noneMatch(OpenCommits.Mark::stuck);
         }
     }
@@ -59,12 +60,12 @@ final class CommitSurvey {
         this.announce = announce;
     }
 
-    OpenCommits own() {
+    public OpenCommits own() {
         return own;
     }
 
     /** Collects the marks of a noun. The notices of a node's earlier writes arrive before its mark. Blocks. */
-    Marks ask(String noun, int nodes, int shards) {
+    public Marks ask(String noun, int nodes, int shards) {
         var answers = new ConcurrentLinkedQueue<>(List.of(mark(noun)));
         if (nodes > 1) {
             long number = numbers.incrementAndGet();
@@ -89,7 +90,7 @@ final class CommitSurvey {
     }
 
     /** Executes an action while all nodes hold back their decisions about a noun. */
-    void holding(String noun, Runnable action) {
+    public void holding(String noun, Runnable action) {
         long number = numbers.incrementAndGet();
         tellAll(new PeerMessage.Hold(number, noun, false));
         try {
@@ -104,11 +105,11 @@ final class CommitSurvey {
         links.broadcast().accept(hold);
     }
 
-    void answer(Address sender, PeerMessage.AskMark question) {
+    public void answer(Address sender, PeerMessage.AskMark question) {
         links.send().accept(sender, new PeerMessage.Marked(question.number(), mark(question.noun())));
     }
 
-    void answered(PeerMessage.Marked answer) {
+    public void answered(PeerMessage.Marked answer) {
         unanswered.getOrDefault(answer.number(), _ -> {}).accept(answer.mark());
     }
 }

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.feed;
 
 import java.time.Duration;
 import java.util.Set;
@@ -8,6 +8,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.LoggedMessage;
+import kontor.pekko.node.NodeContext;
+import kontor.pekko.node.PeriodicTask;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * other nodes accept messages too, so the store is polled with an {@link OverlappingCursor}. Nothing is read while there are no
  * listeners.
  */
-final class MessageFeed {
+public final class MessageFeed {
     private static final Logger LOG = LoggerFactory.getLogger(MessageFeed.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final int PAGE = 500;
@@ -30,11 +32,11 @@ final class MessageFeed {
     private volatile long position = -1;
     private @Nullable OverlappingCursor cursor;
 
-    MessageFeed(Store store) {
+    public MessageFeed(Store store) {
         this.store = store;
     }
 
-    AutoCloseable listen(Consumer<LoggedMessage> listener) {
+    public AutoCloseable listen(Consumer<LoggedMessage> listener) {
         synchronized (this) {
             if (listeners.isEmpty()) {
                 position = store.lastPosition().toCompletableFuture().join();
@@ -46,7 +48,7 @@ final class MessageFeed {
     }
 
     /** Signals that a message was accepted. */
-    void signal() {
+    public void signal() {
         if (!polled && !listeners.isEmpty() && signals.getAndIncrement() == 0) {
             read();
         }
@@ -74,7 +76,7 @@ final class MessageFeed {
     // --- polling, in a cluster
 
     /** Switches to polling the store. */
-    void poll(NodeContext node) {
+    public void poll(NodeContext node) {
         polled = true;
         PeriodicTask.start(node.system(), "reading the message log", POLL_INTERVAL, this::poll);
     }

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.feed;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -18,8 +18,11 @@ import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.where.WaitQueries;
 import kontor.kernel.where.Wanted;
-import kontor.pekko.AwaitedTypes.Reach;
-import kontor.pekko.AwaitedTypes.Search;
+import kontor.pekko.Routed;
+import kontor.pekko.cluster.Membership;
+import kontor.pekko.feed.AwaitedTypes.Reach;
+import kontor.pekko.feed.AwaitedTypes.Search;
+import kontor.pekko.node.NodeContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
@@ -28,9 +31,9 @@ import org.slf4j.MDC;
  * Matches messages with the runs that wait for them. Waiting writes the wait and then reads the messages; accepting writes the
  * message and then reads the waits, so no interleaving misses a match. A match that is reported twice counts once.
  */
-final class MessageMatcher {
+public final class MessageMatcher {
     /** The cluster role of the nodes that give waits their addresses. Those of earlier versions lack it. */
-    static final String ROLE = "files-waits";
+    public static final String ROLE = "files-waits";
 
     private static final Logger LOG = LoggerFactory.getLogger(MessageMatcher.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -38,7 +41,7 @@ final class MessageMatcher {
     private MessageMatcher() {}
 
     /** Notifies the runs that wait for a message that was just written. They may be on other nodes. */
-    static void announce(NodeContext node, Message message) {
+    public static void announce(NodeContext node, Message message) {
         var known = node.settings().clustered()
                 || node.model().lineage().spellings(message.type()).stream().anyMatch(node.awaited()::contains);
         if (known && node.awaited().messages.add(message.type(), message)) {
@@ -71,7 +74,7 @@ final class MessageMatcher {
     }
 
     /** Whether this node has accepted a message for a step until a time, and has not found its waits yet. */
-    static boolean isBehind(NodeContext node, StepRecord wait, Instant until) {
+    public static boolean isBehind(NodeContext node, StepRecord wait, Instant until) {
         return Stream.concat(
                         Stream.of(wait.target()),
                         wait.request()
@@ -84,7 +87,7 @@ final class MessageMatcher {
     }
 
     /** Runs a task once the node is no longer behind, and its matches have had time to reach their shard. */
-    static void whenCaughtUp(NodeContext node, StepRecord wait, Instant until, Runnable task) {
+    public static void whenCaughtUp(NodeContext node, StepRecord wait, Instant until, Runnable task) {
         Runnable next = isBehind(node, wait, until) ? () -> whenCaughtUp(node, wait, until, task) : task;
         node.system()
                 .scheduler()
@@ -104,7 +107,7 @@ final class MessageMatcher {
     }
 
     /** Searches for a message that arrived before a wait was written. */
-    static void search(NodeContext node, Search search, boolean isRepeated) {
+    public static void search(NodeContext node, Search search, boolean isRepeated) {
         var wait = search.waiting();
         node.awaited().add(wait.type());
         var reach = Reach.of(wait, node.clock().instant(), isRepeated);
@@ -169,7 +172,7 @@ final class MessageMatcher {
      *
      * @param again whether the shard has been up in this process before
      */
-    static void shardStarted(NodeContext node, boolean again) {
+    public static void shardStarted(NodeContext node, boolean again) {
         if ((again || node.settings().clustered()) && node.awaited().requestSearch()) {
             later(node, () -> {
                 node.awaited().searchStarted();

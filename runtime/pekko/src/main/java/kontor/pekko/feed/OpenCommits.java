@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.feed;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -27,14 +27,15 @@ import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot;
+import kontor.pekko.peer.PeerMessage;
 
 /**
  * The transactions that this node's shards have decided, and of which a query could see a part. One is open from before its decision is
  * written until the deletion of that decision is durable. Nouns have their first names. Thread-safe.
  */
-final class OpenCommits {
+public final class OpenCommits {
     /** A hold ends by itself after this time, because its reader may be slow or dead. */
-    static final Duration LONGEST_HOLD = Duration.ofSeconds(5);
+    public static final Duration LONGEST_HOLD = Duration.ofSeconds(5);
 
     /** Stands for the nouns of a transaction if they are not known. */
     private static final String ANY = "*";
@@ -54,14 +55,14 @@ final class OpenCommits {
      * @param open whether one is open
      * @param stuck whether one has been open for longer than a hold lasts
      */
-    record Mark(List<Integer> shards, long stamp, boolean open, boolean stuck) {}
+    public record Mark(List<Integer> shards, long stamp, boolean open, boolean stuck) {}
 
     private record Commit(Set<String> nouns, long since) {}
 
     private record Hold(String noun, long reader) {}
 
     /** Returns the name under which a read of several nouns asks for marks and holds, as that of one noun does with the noun's name. */
-    static String nameOf(Set<String> nouns) {
+    public static String nameOf(Set<String> nouns) {
         return String.join(",", new TreeSet<>(nouns));
     }
 
@@ -77,7 +78,7 @@ final class OpenCommits {
     }
 
     /** Whether the reads with two names have a noun in common. */
-    static boolean overlap(String one, String other) {
+    public static boolean overlap(String one, String other) {
         return !Collections.disjoint(coveredBy(one), coveredBy(other));
     }
 
@@ -105,7 +106,7 @@ final class OpenCommits {
     }
 
     /** Begins or ends a reader's hold on the decisions about a noun. */
-    void hold(PeerMessage.Hold request) {
+    public void hold(PeerMessage.Hold request) {
         var hold = new Hold(request.noun(), request.number());
         var end = holds.computeIfAbsent(hold, _ -> new CompletableFuture<>());
         var _ = end.completeOnTimeout(true, LONGEST_HOLD.toNanos(), TimeUnit.NANOSECONDS)
@@ -116,7 +117,7 @@ final class OpenCommits {
     }
 
     /** Waits for the present holds on a transaction's nouns. It ignores later ones, so that readers cannot starve it. */
-    void awaitHolds(List<String> changed) {
+    public void awaitHolds(List<String> changed) {
         if (!holds.isEmpty()) {
             var nouns = pairs(changed.stream());
             Map.copyOf(holds).forEach((hold, end) -> {
@@ -128,7 +129,7 @@ final class OpenCommits {
     }
 
     /** Begins to speak for a shard, with the decisions that it has stored. */
-    synchronized OfShard started(ShardSnapshot snapshot, Model model) {
+    public synchronized OfShard started(ShardSnapshot snapshot, Model model) {
         var shard = new OfShard(snapshot.shard());
         for (var row : snapshot.flow()) {
             if (row instanceof TransactionRow.Decision decision) {
@@ -158,7 +159,7 @@ final class OpenCommits {
     }
 
     /** The part of one shard. Only its actor calls it. */
-    final class OfShard {
+    public final class OfShard {
         private final int shard;
         private final Map<String, Commit> open = new ConcurrentHashMap<>();
 
@@ -169,7 +170,7 @@ final class OpenCommits {
             this.shard = shard;
         }
 
-        void received(ShardCommand command) {
+        public void received(ShardCommand command) {
             if (command instanceof ShardCommand.Transact transact
                     && transact.move() instanceof TransactionMove.Commit(var events)) {
                 asked.computeIfAbsent(transact.run(), _ -> new HashSet<>())
@@ -177,7 +178,7 @@ final class OpenCommits {
             }
         }
 
-        void writing(List<ShardEvent> events) {
+        public void writing(List<ShardEvent> events) {
             for (var event : events) {
                 if (event instanceof ShardEvent.FlowMoved(var name, TransactionRow.Decision decision)
                         && !open.containsKey(name)) {
@@ -193,7 +194,7 @@ final class OpenCommits {
             }
         }
 
-        void written(ShardRecord record) {
+        public void written(ShardRecord record) {
             if (open.isEmpty()) {
                 return;
             }
@@ -204,7 +205,7 @@ final class OpenCommits {
             }
         }
 
-        void stopped() {
+        public void stopped() {
             synchronized (OpenCommits.this) {
                 shards.remove(shard, this);
             }

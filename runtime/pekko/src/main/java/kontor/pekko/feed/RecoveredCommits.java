@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.feed;
 
 import java.util.HashSet;
 import java.util.Set;
@@ -8,17 +8,17 @@ import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot;
 
 /** The transactions that a shard had committed before it started, and that some shard may not have applied yet. */
-final class RecoveredCommits {
+public final class RecoveredCommits {
     private final Set<String> decisions = new HashSet<>();
 
-    RecoveredCommits(ShardSnapshot snapshot) {
+    public RecoveredCommits(ShardSnapshot snapshot) {
         snapshot.flow().stream()
                 .filter(TransactionRow.Decision.class::isInstance)
                 .forEach(decision -> decisions.add(decision.name()));
     }
 
     /** Takes a record that is durable. The shard's own changes are readable no earlier, so its memory cannot be asked instead. */
-    void written(ShardRecord record) {
+    public void written(ShardRecord record) {
         if (areApplied()) {
             return;
         }
@@ -29,7 +29,7 @@ final class RecoveredCommits {
         }
     }
 
-    boolean areApplied() {
+    public boolean areApplied() {
         return decisions.isEmpty();
     }
 }

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.gateway;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -8,13 +8,18 @@ import java.util.concurrent.CompletionStage;
 import kontor.kernel.message.Message;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Effect.Result;
+import kontor.pekko.Routed;
+import kontor.pekko.cluster.Membership;
+import kontor.pekko.node.AsyncOps;
+import kontor.pekko.node.NodeContext;
+import kontor.pekko.peer.ShardClient;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 
 /** Asks the shards of a batch whether they have room before any of them stores its part, so that a batch is refused as a whole. */
-final class BatchRoom {
+public final class BatchRoom {
     /** The role of the members that answer {@link Routed.Room}. */
-    static final String ROLE = "reports-room";
+    public static final String ROLE = "reports-room";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 

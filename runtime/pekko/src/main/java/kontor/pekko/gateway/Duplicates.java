@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.gateway;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +15,10 @@ import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.RunBrief;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Effect.Result;
+import kontor.pekko.Routed;
+import kontor.pekko.node.AsyncOps;
+import kontor.pekko.node.NodeContext;
+import kontor.pekko.rule.RunTraces;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;

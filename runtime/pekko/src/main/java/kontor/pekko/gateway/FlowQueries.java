@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.gateway;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -6,6 +6,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.flow.GateId;
+import kontor.pekko.Routed;
+import kontor.pekko.node.AsyncOps;
+import kontor.pekko.node.NodeContext;
+import kontor.pekko.peer.ShardClient;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the shards which runs flow control holds back. A shard that does not answer fails no request. */

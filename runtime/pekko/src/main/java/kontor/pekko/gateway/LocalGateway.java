@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.gateway;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,14 +32,24 @@ import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.PausedRules;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardMachine;
+import kontor.pekko.ClockWatch;
+import kontor.pekko.Joining;
+import kontor.pekko.PlatformWorkers;
+import kontor.pekko.Routed;
+import kontor.pekko.cluster.Membership;
+import kontor.pekko.cluster.NodeReports;
+import kontor.pekko.cluster.ShardProbe;
+import kontor.pekko.feed.OpenCommits;
+import kontor.pekko.node.NodeContext;
+import kontor.pekko.peer.ShardClient;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Gateway} of this node: reads from the store, and sends commands to the shards. */
-final class LocalGateway implements Gateway {
+public final class LocalGateway implements Gateway {
     /** The role of the nodes that know paused rules, purged rows and their retention. */
-    static final String ROLE = "purges";
+    public static final String ROLE = "purges";
 
     private final NodeContext node;
     private final WholeReads wholeReads;
@@ -53,7 +63,7 @@ final class LocalGateway implements Gateway {
     private final ClockWatch clock;
     private volatile boolean isStopping;
 
-    LocalGateway(
+    public LocalGateway(
             NodeContext node, Membership membership, NodeReports reports, @Nullable ShardProbe probe, Joining joining) {
         this.clock = joining.clock();
         this.joining = joining;
@@ -263,12 +273,12 @@ final class LocalGateway implements Gateway {
         return problems;
     }
 
-    void announceStop() {
+    public void announceStop() {
         isStopping = true;
     }
 
     /** Returns the reasons for not being ready that a start waits for. */
-    Map<String, String> notWorking() {
+    public Map<String, String> notWorking() {
         var problems = new TreeMap<String, String>();
         if (probe == null) {
             var up = node.status().shardsUp();

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.gateway;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +23,14 @@ import kontor.kernel.port.Gateway.Admitted;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Effect.Result;
+import kontor.pekko.Routed;
+import kontor.pekko.cluster.Membership;
+import kontor.pekko.node.AsyncOps;
+import kontor.pekko.node.NodeContext;
+import kontor.pekko.peer.FrameBatches;
+import kontor.pekko.peer.ShardClient;
+import kontor.pekko.rule.RunTraces;
+import kontor.pekko.shard.ShardActor;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.gateway;
 
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +16,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kontor.kernel.port.Futures;
+import kontor.pekko.cluster.Membership;
+import kontor.pekko.feed.CommitSurvey;
+import kontor.pekko.feed.OpenCommits;
+import kontor.pekko.node.NodeContext;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Backoff;
 import kontor.sdk.spi.Code;

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.node;
 
 import java.time.Duration;
 import java.util.List;
@@ -9,11 +9,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Operations that {@link CompletionStage} lacks. */
-final class AsyncOps {
+public final class AsyncOps {
     private AsyncOps() {}
 
     /** Starts an action for each item, and collects the results in order. */
-    static <A, B> CompletionStage<List<B>> each(List<A> items, Function<A, CompletionStage<B>> action) {
+    public static <A, B> CompletionStage<List<B>> each(List<A> items, Function<A, CompletionStage<B>> action) {
         if (items.size() == 1) {
             return action.apply(items.getFirst()).thenApply(List::of);
         }
@@ -26,7 +26,7 @@ final class AsyncOps {
     }
 
     /** Starts an action after a pause. */
-    static <T> CompletionStage<T> later(Duration pause, Supplier<CompletionStage<T>> action) {
+    public static <T> CompletionStage<T> later(Duration pause, Supplier<CompletionStage<T>> action) {
         return CompletableFuture.supplyAsync(
                         action, CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS))
                 .thenCompose(stage -> stage);

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.node;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -7,16 +7,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Queues by key that are worked off a batch at a time: whatever arrives during one batch is the next. */
-final class Batches<K, T> {
+public final class Batches<K, T> {
     private final ConcurrentHashMap<K, Collection<T>> queued = new ConcurrentHashMap<>();
     private final Supplier<Collection<T>> empty;
 
-    Batches(Supplier<Collection<T>> empty) {
+    public Batches(Supplier<Collection<T>> empty) {
         this.empty = empty;
     }
 
     /** Adds an item to a queue. Returns true if the queue was idle, in which case the caller must drain it. */
-    boolean add(K key, T item) {
+    public boolean add(K key, T item) {
         var first = new boolean[1];
         queued.compute(key, (_, before) -> {
             first[0] = before == null;
@@ -28,7 +28,7 @@ final class Batches<K, T> {
     }
 
     /** Removes and returns the items of a queue. An empty result makes the queue idle again. */
-    List<T> take(K key) {
+    public List<T> take(K key) {
         var taken = new ArrayList<T>();
         queued.computeIfPresent(key, (_, items) -> {
             taken.addAll(items);

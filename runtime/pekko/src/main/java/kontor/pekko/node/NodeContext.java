@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.node;
 
 import java.time.Clock;
 import java.util.Map;
@@ -11,8 +11,22 @@ import kontor.kernel.port.Connector;
 import kontor.kernel.port.NodePause;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
-import kontor.kernel.shard.ResumeRates;
-import kontor.kernel.shard.RunMemory;
+import kontor.kernel.shard.core.ResumeRates;
+import kontor.kernel.shard.scheduling.RunMemory;
+import kontor.pekko.LiveModel;
+import kontor.pekko.NodeSettings;
+import kontor.pekko.Routed;
+import kontor.pekko.cluster.Takeover;
+import kontor.pekko.feed.AwaitedTypes;
+import kontor.pekko.feed.ChangeFeed;
+import kontor.pekko.feed.MessageFeed;
+import kontor.pekko.feed.OpenCommits;
+import kontor.pekko.peer.Homes;
+import kontor.pekko.peer.Peers;
+import kontor.pekko.peer.RemoteTraffic;
+import kontor.pekko.shard.LocalShards;
+import kontor.pekko.shard.Ownership;
+import kontor.pekko.shard.WriteFence;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -42,7 +56,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param memory the heap that the shards use for runs
  * @param rates spaces out the runs of resumed rules
  */
-record NodeContext(
+public record NodeContext(
         ActorSystem<?> system,
         ActorRef<Routed> region,
         LiveModel models,
@@ -65,24 +79,24 @@ record NodeContext(
         NodePause pause,
         RunMemory memory,
         ResumeRates rates) {
-    Model model() {
+    public Model model() {
         return models.get();
     }
 
     /** Stores a write, and tells the live queries about it. */
-    CompletionStage<Void> write(Write write, WriteFence fence) {
+    public CompletionStage<Void> write(Write write, WriteFence fence) {
         return changes.after(write, fence.pass(() -> store.write(write)));
     }
 
-    OpenCommits commits() {
+    public OpenCommits commits() {
         return changes.survey().own();
     }
 
-    boolean isPaused() {
+    public boolean isPaused() {
         return pause.state().paused();
     }
 
-    int shardOf(String subject) {
+    public int shardOf(String subject) {
         return Ids.shard(subject, settings.shards());
     }
 }

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.node;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The state and metrics of a node: which shards are up, how much is in flight in them, and how much has been done. */
-final class NodeStatus {
+public final class NodeStatus {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStatus.class);
 
     private final Set<Integer> up = ConcurrentHashMap.newKeySet();
@@ -39,7 +39,7 @@ final class NodeStatus {
     private final Map<Integer, Map<String, Long>> queued = new ConcurrentHashMap<>();
     private final Meters meters;
 
-    NodeStatus(int shards, Meters meters) {
+    public NodeStatus(int shards, Meters meters) {
         this.live = new AtomicIntegerArray(shards);
         this.outgoing = new AtomicIntegerArray(shards);
         this.backlog = new AtomicIntegerArray(shards);
@@ -49,46 +49,46 @@ final class NodeStatus {
     }
 
     /** Returns the meters, which count more than these metrics. */
-    Meters meters() {
+    public Meters meters() {
         return meters;
     }
 
     /** Marks a shard as up. Returns whether it has been up in this process before. */
-    boolean up(int shard) {
+    public boolean up(int shard) {
         up.add(shard);
         return !seen.add(shard);
     }
 
-    void down(int shard) {
+    public void down(int shard) {
         up.remove(shard);
         setGauges(shard, 0, 0, 0);
         reserved(shard, 0, Duration.ZERO);
         queued(shard, Map.of());
     }
 
-    boolean isUp(int shard) {
+    public boolean isUp(int shard) {
         return up.contains(shard);
     }
 
-    int shardsUp() {
+    public int shardsUp() {
         return up.size();
     }
 
     /** Sets a shard's gauges: runs in memory, envelopes for other shards, and the size of its backlog. */
-    void setGauges(int shard, int runs, int envelopes, int due) {
+    public void setGauges(int shard, int runs, int envelopes, int due) {
         backlog.set(shard, due);
         live.set(shard, runs);
         outgoing.set(shard, envelopes);
     }
 
     /** Sets the number of a shard's entities that transactions have reserved, and the age of the oldest reservation. */
-    void reserved(int shard, int entities, Duration longest) {
+    public void reserved(int shard, int entities, Duration longest) {
         reserved.set(shard, entities);
         reservedSeconds.set(shard, longest.toSeconds());
     }
 
     /** Sets the number of a shard's runs that wait at a gate, by rule. */
-    void queued(int shard, Map<String, Long> now) {
+    public void queued(int shard, Map<String, Long> now) {
         var before = queued.put(shard, now);
         var changes = new HashMap<>(now);
         if (before != null) {
@@ -97,25 +97,25 @@ final class NodeStatus {
         changes.forEach(meters::queued);
     }
 
-    long queued() {
+    public long queued() {
         return queued.values().stream()
                 .flatMap(rules -> rules.values().stream())
                 .mapToLong(Long::longValue)
                 .sum();
     }
 
-    void accepted(String type) {
+    public void accepted(String type) {
         accepted.increment();
         meters.accepted(type);
     }
 
     /** Returns the number of durable records so far. */
-    long records() {
+    public long records() {
         return records.sum();
     }
 
     /** Counts the events of a record that has become durable. */
-    void record(List<ShardEvent> events) {
+    public void record(List<ShardEvent> events) {
         records.increment();
         recorded.add(events.size());
         meters.recorded(events.size());
@@ -153,21 +153,21 @@ final class NodeStatus {
         return until.isAfter(from) ? Duration.between(from, until) : Duration.ZERO;
     }
 
-    void started() {
+    public void started() {
         runsStarted.increment();
         executing.incrementAndGet();
     }
 
-    void stopped() {
+    public void stopped() {
         executing.decrementAndGet();
     }
 
     /** Returns the number of executing rule bodies. */
-    int executing() {
+    public int executing() {
         return executing.get();
     }
 
-    Map<String, Double> metrics() {
+    public Map<String, Double> metrics() {
         var metrics = new TreeMap<String, Double>();
         metrics.put("shards_up", (double) up.size());
         metrics.put("messages_accepted_total", accepted.doubleValue());

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.node;
 
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -6,13 +6,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Tasks that are repeated for as long as the node runs. */
-final class PeriodicTask {
+public final class PeriodicTask {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
 
     private PeriodicTask() {}
 
     /** Runs a task now, and again after each pause. Pekko's scheduler alone would cancel it at its first exception. */
-    static void start(ActorSystem<?> system, String name, Duration pause, Runnable task) {
+    public static void start(ActorSystem<?> system, String name, Duration pause, Runnable task) {
         Runnable guarded = () -> {
             try {
                 task.run();

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.peer;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -12,8 +12,8 @@ import java.util.List;
  * @param deployment the number of the sender's deployment, which the receiver must have reached before it reads the messages
  * @param messages the messages, in the order in which they were sent
  */
-record Bundle(String sender, long deployment, List<byte[]> messages) {
-    byte[] bytes() {
+public record Bundle(String sender, long deployment, List<byte[]> messages) {
+    public byte[] bytes() {
         var parts = new ArrayList<>(List.of(sender.getBytes(StandardCharsets.UTF_8)));
         parts.addAll(messages);
         var out = ByteBuffer.allocate(Long.BYTES
@@ -23,7 +23,7 @@ record Bundle(String sender, long deployment, List<byte[]> messages) {
         return out.array();
     }
 
-    static Bundle of(byte[] bytes) {
+    public static Bundle of(byte[] bytes) {
         var in = ByteBuffer.wrap(bytes);
         long deployment = in.getLong();
         var sender = new String(part(in), StandardCharsets.UTF_8);

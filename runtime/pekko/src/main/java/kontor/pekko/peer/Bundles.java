@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.peer;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -9,6 +9,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import kontor.pekko.LiveModel;
+import kontor.pekko.cluster.Membership;
+import kontor.pekko.node.Batches;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -25,9 +28,9 @@ import org.slf4j.LoggerFactory;
  * Sends all {@link PeerMessage}s for a node together, because a frame costs far more than its contents. The sending threads write the JSON,
  * so that the one stream to that node only copies bytes. Like any message between nodes, a bundle may be lost.
  */
-final class Bundles {
+public final class Bundles {
     /** The cluster role of the nodes that receive bundles. Those of earlier versions lack it. */
-    static final String ROLE = "receives-bundles";
+    public static final String ROLE = "receives-bundles";
 
     private static final Logger LOG = LoggerFactory.getLogger(Bundles.class);
     private static final String INBOX = "bundles";
@@ -42,7 +45,7 @@ final class Bundles {
     private final String ownInbox;
     private volatile BiConsumer<Address, PeerMessage> receiver = (_, _) -> {};
 
-    Bundles(ActorSystem<?> system, LiveModel models) {
+    public Bundles(ActorSystem<?> system, LiveModel models) {
         this.system = system;
         this.cluster = Cluster.get(system);
         this.models = models;
@@ -57,7 +60,7 @@ final class Bundles {
         this.ownInbox = ActorRefResolver.get(system).toSerializationFormat(inbox);
     }
 
-    Address self() {
+    public Address self() {
         return cluster.selfMember().address();
     }
 
@@ -77,7 +80,7 @@ final class Bundles {
     }
 
     /** Sends a message to all other members that can receive it. */
-    void broadcast(PeerMessage message) {
+    public void broadcast(PeerMessage message) {
         var others = new HashSet<Address>();
         for (var member : cluster.state().getMembers()) {
             if (member.hasRole(ROLE) && !member.address().equals(self())) {
@@ -89,7 +92,7 @@ final class Bundles {
     }
 
     /** Sends a message: at once after a silence, and otherwise with the next bundle for that node. */
-    void send(Address node, PeerMessage message) {
+    public void send(Address node, PeerMessage message) {
         try {
             if (queues.add(node, mapper.writeValueAsBytes(message))) {
                 drain(node);
@@ -128,7 +131,7 @@ final class Bundles {
     // --- receiving
 
     /** Begins to pass each message that arrives, with its sender, to a receiver that must not block. */
-    void listen(BiConsumer<Address, PeerMessage> receiver) {
+    public void listen(BiConsumer<Address, PeerMessage> receiver) {
         this.receiver = receiver;
     }
 

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.peer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,18 +9,18 @@ import kontor.kernel.port.WriteSizes;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 
 /** Splits traffic for another shard into batches that each fit a network frame, preserving the order. */
-final class FrameBatches {
+public final class FrameBatches {
 
     /** An allowance for the parts that the size estimate omits, such as a message's cause. */
     private static final long OVERHEAD = 1_000;
 
     private FrameBatches() {}
 
-    static List<List<Outgoing>> ofEnvelopes(List<Outgoing> envelopes) {
+    public static List<List<Outgoing>> ofEnvelopes(List<Outgoing> envelopes) {
         return split(envelopes, outgoing -> WriteSizes.envelope(outgoing.envelope()));
     }
 
-    static List<List<Message>> ofMessages(List<Message> messages) {
+    public static List<List<Message>> ofMessages(List<Message> messages) {
         return split(messages, WriteSizes::message);
     }
 

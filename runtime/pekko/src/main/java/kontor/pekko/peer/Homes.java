@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.peer;
 
 import java.util.List;
 import java.util.Map;
@@ -9,7 +9,7 @@ import org.apache.pekko.actor.Address;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes on which the shards were last seen. Each node announces the shards that it starts, and a periodic census fills the gaps. */
-final class Homes {
+public final class Homes {
     private final Map<Integer, Home> seen = new ConcurrentHashMap<>();
     private final List<IntConsumer> listeners = new CopyOnWriteArrayList<>();
 
@@ -17,7 +17,7 @@ final class Homes {
     private record Home(Address node, long nanos) {}
 
     /** Takes the result of a census that began at a value of {@link System#nanoTime}. Later announcements stay. */
-    void counted(Map<Integer, Address> homes, long began) {
+    public void counted(Map<Integer, Address> homes, long began) {
         seen.entrySet()
                 .removeIf(home ->
                         !homes.containsKey(home.getKey()) && home.getValue().nanos() - began < 0);
@@ -26,19 +26,19 @@ final class Homes {
     }
 
     /** Notes that a shard has started on a node. */
-    void started(int shard, Address node) {
+    public void started(int shard, Address node) {
         seen.put(shard, new Home(node, System.nanoTime()));
         listeners.forEach(listener -> listener.accept(shard));
     }
 
     /** Calls the listener with each shard that starts, on any node. Pekko drops requests that reach a shard while it moves. */
-    void onStarted(IntConsumer listener) {
+    public void onStarted(IntConsumer listener) {
         listeners.add(listener);
     }
 
     /** Returns a shard's node, or null if no node has reported the shard. */
     @Nullable
-    Address of(int shard) {
+    public Address of(int shard) {
         var home = seen.get(shard);
         return home == null ? null : home.node();
     }

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.peer;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -18,6 +18,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.shard.Effect.Result;
 import kontor.kernel.shard.ShardCommand;
+import kontor.pekko.LiveModel;
 import kontor.sdk.KontorException;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -25,10 +26,10 @@ import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /** The JSON mapping of messages between nodes: kinds by logical name, actors by address, nouns by name. */
-final class NodeJson {
+public final class NodeJson {
     private NodeJson() {}
 
-    static JsonMapper mapper(ExtendedActorSystem system) {
+    public static JsonMapper mapper(ExtendedActorSystem system) {
         var mapper = Wire.newMapper(
                 EntityCommand.class, EntityAnswer.class, Result.class, ShardCommand.class, PeerMessage.class);
         // Java nulls are omitted, because JSON's null is a value.

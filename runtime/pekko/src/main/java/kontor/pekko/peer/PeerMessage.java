@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.peer;
 
 import java.time.Duration;
 import java.util.List;
@@ -7,11 +7,14 @@ import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.shard.Effect.Result;
 import kontor.kernel.shard.ShardCommand;
+import kontor.pekko.Routed;
+import kontor.pekko.cluster.NodeReports;
+import kontor.pekko.feed.OpenCommits;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /** A message that travels to another node in a bundle. A request and its answer have the same number, which the requesting node chooses. */
-sealed interface PeerMessage {
+public sealed interface PeerMessage {
     /** Messages from outside for a shard; see {@link Routed.Submit}. */
     record Submit(long number, int shard, List<Message> messages, Duration patience) implements PeerMessage {}
 

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.peer;
 
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +17,10 @@ import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.ShardCommand;
+import kontor.pekko.Routed;
+import kontor.pekko.cluster.NodeReports;
+import kontor.pekko.feed.ChangeFeed;
+import kontor.pekko.shard.LocalShards;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -27,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * The frequent requests to the shards of other nodes, and their answers. They go in {@link Bundles} to the node on which the shard was last
  * seen. That node passes them to its region if the shard has moved on, so a wrong guess only costs a further hop.
  */
-final class Peers {
+public final class Peers {
     /** The sender of a request gives up on its answer long before this. */
     private static final Duration OVERTIME = ShardClient.TIMEOUT;
 
@@ -46,7 +50,7 @@ final class Peers {
     private final AtomicLong numbers =
             new AtomicLong(ThreadLocalRandom.current().nextLong());
 
-    Peers(
+    public Peers(
             ActorSystem<?> system,
             ActorRef<Routed> region,
             Bundles bundles,
@@ -71,13 +75,14 @@ final class Peers {
 
     /** Returns the other node that has a shard, or null if a request must go through the region. */
     @Nullable
-    Address of(int shard) {
+    public Address of(int shard) {
         var home = homes.of(shard);
         return home != null && !localShards.of(shard).isDone() && bundles.reaches(home) ? home : null;
     }
 
     /** Submits like {@link ShardClient#ask}. */
-    CompletionStage<Effect> submit(Address peer, int shard, List<Message> messages, Duration wait, Duration timeout) {
+    public CompletionStage<Effect> submit(
+            Address peer, int shard, List<Message> messages, Duration wait, Duration timeout) {
         return ask(peer, number -> new PeerMessage.Submit(number, shard, messages, wait), timeout)
                 .handle((answer, _) -> {
                     if (answer instanceof PeerMessage.Submitted(long _, var results, var refused)
@@ -91,13 +96,13 @@ final class Peers {
     }
 
     /** Sends a step to its entity. Fails with a {@link TimeoutException} without an answer. */
-    CompletionStage<EntityAnswer> step(Address peer, EntityRequest request) {
+    public CompletionStage<EntityAnswer> step(Address peer, EntityRequest request) {
         return ask(peer, number -> new PeerMessage.Step(number, request), stepPatience)
                 .thenApply(answer -> ((PeerMessage.Stepped) answer).answer());
     }
 
     /** Sends a command to a shard, wherever it is. */
-    void tell(int shard, ShardCommand command) {
+    public void tell(int shard, ShardCommand command) {
         var peer = of(shard);
         if (peer == null) {
             routeTo(shard).tell(new Routed.Command(shard, command));
@@ -107,13 +112,13 @@ final class Peers {
     }
 
     /** Tells all nodes that a shard has started on this one. */
-    void started(int shard) {
+    public void started(int shard) {
         homes.started(shard, bundles.self());
         bundles.broadcast(new PeerMessage.Started(shard));
     }
 
     /** Tells all nodes the state of this one. */
-    void report(PeerMessage.Report report) {
+    public void report(PeerMessage.Report report) {
         reports.put(bundles.self(), report);
         bundles.broadcast(report);
     }
@@ -144,7 +149,7 @@ final class Peers {
 
     // --- receiving
 
-    void receive(Address sender, PeerMessage message) {
+    public void receive(Address sender, PeerMessage message) {
         switch (message) {
             case PeerMessage.Submit(var number, var shard, var messages, var patience) ->
                 answer(

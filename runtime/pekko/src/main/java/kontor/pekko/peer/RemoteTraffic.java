@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.peer;
 
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Pekko drops messages when its queue to another node is full. This class keeps the steps in flight well below that limit, counts
  * drops, and ends the wait for a node that has died or a shard that has moved.
  */
-final class RemoteTraffic {
+public final class RemoteTraffic {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteTraffic.class);
 
     /** An eighth of {@code outbound-message-queue-size}. */
@@ -44,7 +44,7 @@ final class RemoteTraffic {
     private final Set<Step> inFlight = ConcurrentHashMap.newKeySet();
     private final AtomicLong dropped = new AtomicLong();
 
-    RemoteTraffic(ActorSystem<?> system) {
+    public RemoteTraffic(ActorSystem<?> system) {
         var counter = system.systemActorOf(
                 Behaviors.<Dropped>receiveMessage(drop -> {
                     if (dropped.getAndIncrement() % LOG_EVERY == 0) {
@@ -61,7 +61,7 @@ final class RemoteTraffic {
     }
 
     /** Sends a step to the shard that was last seen at {@code home}. Blocks a run's thread until the step may be sent. */
-    CompletionStage<EntityAnswer> send(
+    public CompletionStage<EntityAnswer> send(
             int shard, @Nullable Address home, Supplier<CompletionStage<EntityAnswer>> request) {
         steps.acquireUninterruptibly();
         var step = new Step(shard, home, new CompletableFuture<>());
@@ -73,7 +73,7 @@ final class RemoteTraffic {
     }
 
     /** Ends the wait of the steps that may have gone to a dead node. Their runs repeat them, as after a timeout. */
-    void giveUp(Address dead) {
+    public void giveUp(Address dead) {
         var unavailable = new EntityAnswer.Unavailable("the node " + dead.hostPort() + " has died before it answered");
         ONCE_THE_REGION_KNOWS.execute(() -> inFlight.stream()
                 .filter(step -> step.home() == null || step.home().equals(dead))
@@ -81,7 +81,7 @@ final class RemoteTraffic {
     }
 
     /** Ends the wait of the steps that were sent to a shard before it started, unless they are answered soon. */
-    void started(int shard) {
+    public void started(int shard) {
         var earlier = inFlight.stream().filter(step -> step.shard() == shard).toList();
         if (!earlier.isEmpty()) {
             var unavailable = new EntityAnswer.Unavailable("shard " + shard + " has moved before it answered");
@@ -90,7 +90,7 @@ final class RemoteTraffic {
         }
     }
 
-    long dropped() {
+    public long dropped() {
         return dropped.get();
     }
 }

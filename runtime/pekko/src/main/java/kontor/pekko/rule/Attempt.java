@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.rule;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -7,14 +7,14 @@ import java.util.concurrent.CompletableFuture;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.run.AttemptTimeout;
 import kontor.kernel.run.Ticket;
-import kontor.kernel.shard.EntityCalls;
+import kontor.kernel.shard.entities.EntityCalls;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the thread of a rule's body and its {@link RuleBehavior} can see of each other. Only the behaviour writes the orders, and only the
  * thread writes its activity. Each writes before it reads the other's, so an effect either sees that its attempt is over, or is waited for.
  */
-final class Attempt {
+public final class Attempt {
     private final String run;
     private final long token;
     private final @Nullable Duration timeout;
@@ -24,7 +24,7 @@ final class Attempt {
     private volatile Activity activity = new Activity(0, null);
 
     /** What the body is to do at its next step. An attempt only moves down this list. */
-    enum Course {
+    public enum Course {
         GO_ON,
         /** It is cancelled with undo: it begins no new effect, but continues until it has registered its compensations. */
         WIND_DOWN,

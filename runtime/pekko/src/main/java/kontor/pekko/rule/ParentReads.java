@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.rule;
 
 import java.util.Map;
 import java.util.Optional;

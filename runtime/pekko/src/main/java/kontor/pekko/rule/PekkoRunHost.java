@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.rule;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
@@ -33,21 +33,24 @@ import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.TransactionMove;
 import kontor.kernel.shard.EachPage;
-import kontor.kernel.shard.EntityCalls;
 import kontor.kernel.shard.PausedRules;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
-import kontor.pekko.Attempt.Course;
-import kontor.pekko.Attempt.Work;
-import kontor.pekko.LocalShards.LocalShard;
+import kontor.kernel.shard.entities.EntityCalls;
+import kontor.pekko.cluster.Membership;
+import kontor.pekko.entity.EntityCall;
+import kontor.pekko.node.NodeContext;
+import kontor.pekko.rule.Attempt.Course;
+import kontor.pekko.rule.Attempt.Work;
+import kontor.pekko.shard.LocalShards.LocalShard;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Carries out the requests of a rule's body on its thread, through the shard actor, the entities and the connectors. */
-final class PekkoRunHost implements RunHost {
+public final class PekkoRunHost implements RunHost {
     /** The role of the nodes that know transactions and conditional writes. */
-    static final String TRANSACTIONS_ROLE = "transactions";
+    public static final String TRANSACTIONS_ROLE = "transactions";
 
     private static final Progress NOTHING = new Progress(List.of(), List.of());
 

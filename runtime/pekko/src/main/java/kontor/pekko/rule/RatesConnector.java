@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.rule;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
@@ -6,6 +6,7 @@ import java.util.Objects;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Connector;
+import kontor.pekko.Routed;
 import kontor.sdk.Allowance;
 import kontor.sdk.Rate;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -16,9 +17,9 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
  * Counts uses against rate limits. The key's shard holds the buckets in memory, so there is one count for the whole cluster. The
  * counts are lost when the shard's node dies.
  */
-final class RatesConnector implements Connector {
+public final class RatesConnector implements Connector {
     /** The name by which rules call it. */
-    static final String NAME = "rates";
+    public static final String NAME = "rates";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -26,7 +27,7 @@ final class RatesConnector implements Connector {
     private final ActorRef<Routed> region;
     private final int shards;
 
-    RatesConnector(ActorSystem<?> system, ActorRef<Routed> region, int shards) {
+    public RatesConnector(ActorSystem<?> system, ActorRef<Routed> region, int shards) {
         this.system = system;
         this.region = region;
         this.shards = shards;

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.rule;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -8,14 +8,16 @@ import java.util.concurrent.TimeUnit;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.ShardCommand;
-import kontor.pekko.Attempt.Course;
-import kontor.pekko.LocalShards.LocalShard;
+import kontor.pekko.Routed;
+import kontor.pekko.node.NodeContext;
+import kontor.pekko.rule.Attempt.Course;
+import kontor.pekko.shard.LocalShards.LocalShard;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.jspecify.annotations.Nullable;
 
 /** The children of a shard actor: a {@link RuleBehavior} for each rule that is active on the shard. Only the shard actor uses it. */
-final class RuleActors {
+public final class RuleActors {
     /** Sharding forcibly stops a shard actor seven seconds after asking it to stop. */
     private static final Duration HANDOVER = Duration.ofSeconds(6);
 
@@ -31,13 +33,13 @@ final class RuleActors {
     private @Nullable CompletableFuture<Void> limitedCalls;
 
     /** A behaviour has ended an attempt. */
-    record Completed(Attempt attempt, ShardCommand report) implements Routed.Inner {}
+    public record Completed(Attempt attempt, ShardCommand report) implements Routed.Inner {}
 
     /** A behaviour had nothing left to watch after so many messages. */
-    record Idle(String rule, long handled) implements Routed.Inner {}
+    public record Idle(String rule, long handled) implements Routed.Inner {}
 
     /** A behaviour has failed, so nobody will report its attempts. */
-    record Failed() implements Routed.Inner {}
+    public record Failed() implements Routed.Inner {}
 
     private record Started(Attempt attempt, Child child) {}
 
@@ -52,17 +54,17 @@ final class RuleActors {
         }
     }
 
-    RuleActors(ActorContext<Routed> context, NodeContext node, LocalShard shard) {
+    public RuleActors(ActorContext<Routed> context, NodeContext node, LocalShard shard) {
         this.context = context;
         this.node = node;
         this.shard = shard;
     }
 
-    boolean isOpen() {
+    public boolean isOpen() {
         return limitedCalls == null;
     }
 
-    void start(Ticket ticket, long token) {
+    public void start(Ticket ticket, long token) {
         if (!isOpen()) {
             return;
         }
@@ -90,32 +92,32 @@ final class RuleActors {
     }
 
     /** Wakes the thread directly: it waits for this at nearly every step, and the behaviour has nothing to decide. */
-    void recorded(String run, long token) {
+    public void recorded(String run, long token) {
         if (byRun.get(run) instanceof Started started && started.attempt.token() == token) {
             started.attempt.recorded();
         }
     }
 
-    void replied(String run, int step, Outcome outcome) {
+    public void replied(String run, int step, Outcome outcome) {
         if (byRun.get(run) instanceof Started(var attempt, var child)) {
             child.actor.tell(new RuleBehavior.Reply(attempt, step, outcome));
         }
     }
 
-    void order(String run, Course course) {
+    public void order(String run, Course course) {
         if (byRun.get(run) instanceof Started(var attempt, var child)) {
             child.actor.tell(new RuleBehavior.Order(attempt, course));
         }
     }
 
     /** Ends an attempt whose run has been taken from it. */
-    void abandon(String run, long token) {
+    public void abandon(String run, long token) {
         if (remove(run, token) instanceof Started(var attempt, var child)) {
             child.actor.tell(new RuleBehavior.Order(attempt, Course.OVER));
         }
     }
 
-    void completed(Attempt attempt) {
+    public void completed(Attempt attempt) {
         remove(attempt.run(), attempt.token());
     }
 
@@ -129,7 +131,7 @@ final class RuleActors {
     }
 
     /** Is called once a second. A rule without attempts keeps its actor for as long as an idle entity does. */
-    void nudge() {
+    public void nudge() {
         long idleNudges = Math.max(1, node.settings().idle().toSeconds());
         byRule.forEach((rule, child) -> {
             if (child.open > 0) {
@@ -141,7 +143,7 @@ final class RuleActors {
     }
 
     /** Stops a behaviour, unless it has been given a message since it answered. */
-    void stop(Idle idle) {
+    public void stop(Idle idle) {
         if (byRule.get(idle.rule()) instanceof Child child && child.handled == idle.handled() && isOpen()) {
             byRule.remove(idle.rule());
             context.unwatch(child.actor);
@@ -150,7 +152,7 @@ final class RuleActors {
     }
 
     /** Ends all attempts, because the shard actor is stopping. Completes when the calls have ended that must not overlap with their repetitions. */
-    CompletableFuture<Void> close() {
+    public CompletableFuture<Void> close() {
         if (limitedCalls == null) {
             byRun.clear();
             var answers = byRule.values().stream().map(child -> {

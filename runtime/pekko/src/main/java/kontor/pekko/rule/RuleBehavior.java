@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.rule;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -13,9 +13,10 @@ import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunTrace;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.ShardCommand;
-import kontor.pekko.Attempt.Course;
-import kontor.pekko.Attempt.Work;
-import kontor.pekko.LocalShards.LocalShard;
+import kontor.pekko.node.NodeContext;
+import kontor.pekko.rule.Attempt.Course;
+import kontor.pekko.rule.Attempt.Work;
+import kontor.pekko.shard.LocalShards.LocalShard;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.rule;
 
 import java.time.Instant;
 import java.util.List;
@@ -13,6 +13,7 @@ import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.RunTrace;
 import kontor.kernel.shard.Out;
+import kontor.pekko.node.NodeContext;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /** Reports messages and the attempts of a run as spans, and puts the run's ids into its thread's log context. */
-final class RunTraces {
+public final class RunTraces {
     private static final Logger LOG = LoggerFactory.getLogger("kontor.run");
 
     private final Spans spans;
@@ -39,14 +40,14 @@ final class RunTraces {
     // --- messages
 
     /** Returns a message's own position in its trace, as a {@code traceparent} header value. */
-    static String placeOf(Message message, NodeContext node) {
+    public static String placeOf(Message message, NodeContext node) {
         return TraceContext.above(message, node.status().meters().spans()::samples)
                 .at(TraceContext.spanOf(message))
                 .traceparent();
     }
 
     /** Reports that a message was accepted. */
-    static void accepted(Message message, NodeContext node) {
+    public static void accepted(Message message, NodeContext node) {
         var spans = node.status().meters().spans();
         if (spans != Spans.NONE) {
             var above = TraceContext.above(message, spans::samples);
@@ -57,7 +58,7 @@ final class RunTraces {
     }
 
     /** Reports runs that have reached a final state. */
-    static void over(List<Out.Over> ended, NodeContext node) {
+    public static void over(List<Out.Over> ended, NodeContext node) {
         ended.forEach(one -> logFailure(one.run()));
         var spans = node.status().meters().spans();
         if (spans == Spans.NONE) {

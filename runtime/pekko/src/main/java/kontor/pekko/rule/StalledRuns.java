@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.rule;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -10,6 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.guard.Brake;
 import kontor.kernel.run.BodyWatch;
 import kontor.kernel.run.RunHost.End;
+import kontor.pekko.PlatformWorkers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

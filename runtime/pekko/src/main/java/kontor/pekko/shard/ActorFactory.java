@@ -1,9 +1,12 @@
-package kontor.pekko;
+package kontor.pekko.shard;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.shard.ShardMachine;
+import kontor.pekko.Routed;
+import kontor.pekko.entity.EntityActor;
+import kontor.pekko.node.NodeContext;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -18,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Creates the actor for an entity id of the region: a {@link ShardActor} once its shard is claimed and read, an
  * {@link EntityActor} once its shard actor is up. Earlier messages are stashed; later ones go to the actor directly.
  */
-final class ActorFactory {
+public final class ActorFactory {
     private static final Logger LOG = LoggerFactory.getLogger(ActorFactory.class);
 
     /** The same size as the region's own buffer for shards without a home. */
@@ -29,7 +32,7 @@ final class ActorFactory {
     private record Prepared(
             @Nullable Behavior<Routed> behavior, @Nullable Throwable failure) implements Routed.Inner {}
 
-    static Behavior<Routed> create(EntityContext<Routed> context, NodeContext node) {
+    public static Behavior<Routed> create(EntityContext<Routed> context, NodeContext node) {
         var id = context.getEntityId();
         return Behaviors.setup(self -> {
             // EntityContext.getShard() is one actor for all shards of a node, so it cannot identify this shard.

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.shard;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -7,9 +7,10 @@ import java.util.concurrent.TimeUnit;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store;
-import kontor.kernel.shard.JointLog;
-import kontor.kernel.shard.JointWrite;
 import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.shard.log.JointLog;
+import kontor.kernel.shard.log.JointWrite;
+import kontor.pekko.node.NodeContext;
 import kontor.sdk.KontorException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

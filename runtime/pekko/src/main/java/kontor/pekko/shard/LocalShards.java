@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.shard;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -6,12 +6,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.shard.Incarnation;
-import kontor.kernel.shard.JointLog;
 import kontor.kernel.shard.ShardCommand;
+import kontor.kernel.shard.log.JointLog;
+import kontor.pekko.Routed;
+import kontor.pekko.entity.LocalEntities;
+import kontor.pekko.node.NodeContext;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The shard actors that are up on this node. */
-final class LocalShards {
+public final class LocalShards {
     private final Map<Integer, CompletableFuture<LocalShard>> shards = new ConcurrentHashMap<>();
     private final Map<Integer, CompletionStage<?>> lastWrites = new ConcurrentHashMap<>();
     private final Map<WriteFence, JointLog> jointLogs = new HashMap<>();
@@ -26,14 +29,14 @@ final class LocalShards {
      * @param entities the shard's entities
      * @param fence the fence that it and its runs write through
      */
-    record LocalShard(
+    public record LocalShard(
             Incarnation incarnation,
             int shard,
             long epoch,
             ActorRef<Routed> actor,
             LocalEntities entities,
             WriteFence fence) {
-        void tell(ShardCommand command) {
+        public void tell(ShardCommand command) {
             actor.tell(new Routed.Command(shard, command));
         }
     }
@@ -45,7 +48,7 @@ final class LocalShards {
     }
 
     /** Completes with the shard's actor, immediately or when it is next up. */
-    CompletableFuture<LocalShard> of(int shard) {
+    public CompletableFuture<LocalShard> of(int shard) {
         // Unlike get, computeIfAbsent may lock even if the entry exists.
         var known = shards.get(shard);
         return known != null ? known : shards.computeIfAbsent(shard, _ -> new CompletableFuture<>());

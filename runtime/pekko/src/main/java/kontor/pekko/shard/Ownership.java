@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.shard;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import kontor.kernel.backend.CoalescedQuery;
 import kontor.kernel.port.Store;
+import kontor.pekko.LiveModel;
 
 /**
  * The epochs of this node's shards. Each incarnation of a shard claims it once, before any of its actors reads state that it will
@@ -16,7 +17,7 @@ import kontor.kernel.port.Store;
  * <p>An incarnation that lost its claim, but still receives messages, waits before claiming again, so that two nodes that each
  * consider the other dead do not fight over the shard.
  */
-final class Ownership {
+public final class Ownership {
     private static final Duration PAUSE = Duration.ofSeconds(3);
 
     private final Store store;
@@ -29,7 +30,7 @@ final class Ownership {
     /** The claim of an incarnation, which is identified by Pekko's actor for the shard. */
     private record ShardClaim(Object incarnation, CompletableFuture<Long> epoch) {}
 
-    Ownership(Store store, LiveModel.Releases releases) {
+    public Ownership(Store store, LiveModel.Releases releases) {
         this.catchUp = new CoalescedQuery<>(releases::catchUp);
         this.store = store;
     }

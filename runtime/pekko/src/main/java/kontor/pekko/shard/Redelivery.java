@@ -1,6 +1,7 @@
-package kontor.pekko;
+package kontor.pekko.shard;
 
 import kontor.kernel.shard.ShardCommand;
+import kontor.pekko.Routed;
 import org.apache.pekko.actor.DeadLetter;
 import org.apache.pekko.actor.Dropped;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -13,14 +14,14 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * Passes the requests that a moving shard has never received on to its next owner. An operation on a run has no id by which a second
  * attempt could be recognized, so its sender cannot retry it. Only the node that discards it knows that it has had no effect.
  */
-final class Redelivery {
+public final class Redelivery {
     /** Pekko names the handoff in its reason. Its other drops are due to overload, which a second attempt would add to. */
     private static final String HANDOFF = "handoff";
 
     private Redelivery() {}
 
     /** Redelivers the requests that this node's region drops when it hands a shard off. */
-    static void start(ActorSystem<?> system, ActorRef<Routed> region) {
+    public static void start(ActorSystem<?> system, ActorRef<Routed> region) {
         var listener = system.systemActorOf(
                 Behaviors.<DeadLetter>receiveMessage(letter -> {
                     if (letter.message() instanceof Dropped drop
@@ -36,7 +37,7 @@ final class Redelivery {
     }
 
     /** Sends a request that has had no effect to the region again, unless its sender retries it. */
-    static void passOn(Routed request, ActorRef<Routed> region) {
+    public static void passOn(Routed request, ActorRef<Routed> region) {
         if (isSentOnce(request)) {
             region.tell(request);
         }

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.shard;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +14,8 @@ import java.util.function.Consumer;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.ShardCommand;
+import kontor.pekko.PekkoNode;
+import kontor.pekko.node.NodeContext;
 import org.apache.pekko.actor.AbstractActorWithTimers;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.Props;

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.shard;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -26,8 +26,20 @@ import kontor.kernel.shard.ShardMachine;
 import kontor.kernel.shard.ShardQueries;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot;
-import kontor.kernel.shard.WaitSearches;
-import kontor.pekko.LocalShards.LocalShard;
+import kontor.kernel.shard.lifecycle.WaitSearches;
+import kontor.pekko.Routed;
+import kontor.pekko.entity.EntityActor;
+import kontor.pekko.entity.LocalEntities;
+import kontor.pekko.feed.AwaitedTypes;
+import kontor.pekko.feed.MessageMatcher;
+import kontor.pekko.feed.OpenCommits;
+import kontor.pekko.feed.RecoveredCommits;
+import kontor.pekko.node.NodeContext;
+import kontor.pekko.peer.FrameBatches;
+import kontor.pekko.rule.Attempt;
+import kontor.pekko.rule.RuleActors;
+import kontor.pekko.rule.RunTraces;
+import kontor.pekko.shard.LocalShards.LocalShard;
 import kontor.sdk.KontorException;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -41,7 +53,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /** The actor of a shard: passes commands to its {@link ShardDriver}, and carries out the driver's decisions. */
-final class ShardActor {
+public final class ShardActor {
     private static final Logger LOG = LoggerFactory.getLogger(ShardActor.class);
     private static final Duration PAUSE = Duration.ofMillis(200);
     /** The number of nudges (one per second) without a write after which the actor checks that it still owns the shard. */
@@ -81,7 +93,7 @@ final class ShardActor {
     private record Ended() implements Routed.Inner {}
 
     /** The reply of a shard actor that has stopped. Only the store knows whether the request took effect. */
-    record ShardStopped() {}
+    public record ShardStopped() {}
 
     private ShardActor(
             ActorContext<Routed> context,
@@ -495,7 +507,7 @@ final class ShardActor {
     }
 
     @SuppressWarnings("unchecked")
-    static void tell(Object waiter, Object answer) {
+    public static void tell(Object waiter, Object answer) {
         if (waiter instanceof CompletableFuture<?> local) {
             ((CompletableFuture<Object>) local).complete(answer);
         } else {

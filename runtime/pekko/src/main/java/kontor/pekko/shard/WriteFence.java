@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.shard;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +14,7 @@ import kontor.sdk.spi.Code;
  * Ends the writes of all shards that have started behind it, and of their runs. It takes the place of a new epoch on a store that has
  * only one. Thread-safe.
  */
-final class WriteFence {
+public final class WriteFence {
     /** The writes that are under way, and one more until the fence is closed. */
     private final AtomicInteger pending = new AtomicInteger(1);
 
@@ -23,7 +23,7 @@ final class WriteFence {
     private final Map<Integer, Runnable> shards = new ConcurrentHashMap<>();
 
     /** Begins a write, unless the fence is closed. */
-    CompletionStage<Void> pass(Supplier<CompletionStage<Void>> write) {
+    public CompletionStage<Void> pass(Supplier<CompletionStage<Void>> write) {
         pending.incrementAndGet();
         try {
             CompletionStage<Void> written = closed.get()
@@ -56,12 +56,12 @@ final class WriteFence {
         shards.remove(shard);
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return closed.get();
     }
 
     /** Completes when every write that has passed is durable or refused. */
-    CompletionStage<Void> close() {
+    public CompletionStage<Void> close() {
         if (closed.compareAndSet(false, true)) {
             shards.values().forEach(Runnable::run);
             leave();

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
-import kontor.pekko.Ports.State;
+import kontor.pekko.cluster.Ports.State;
 import org.apache.pekko.actor.Address;
 import org.junit.jupiter.api.Test;
 

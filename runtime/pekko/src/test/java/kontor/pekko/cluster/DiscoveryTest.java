@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +7,12 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import kontor.kernel.port.Roster;
+import kontor.pekko.ClusterSettings;
+import kontor.pekko.CountingMeters;
+import kontor.pekko.LocalCluster;
+import kontor.pekko.NodeSettings;
+import kontor.pekko.PekkoNode;
+import kontor.pekko.SharedStore;
 import kontor.sdk.KontorException;
 import kontor.testkit.FreePorts;
 import org.junit.jupiter.api.Test;

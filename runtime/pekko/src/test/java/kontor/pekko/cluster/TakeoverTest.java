@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import kontor.pekko.FaultyNode;
 import org.junit.jupiter.api.Test;
 
 class TakeoverTest {

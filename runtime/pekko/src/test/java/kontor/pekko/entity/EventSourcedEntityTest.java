@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.entity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +10,8 @@ import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.shard.Effect;
+import kontor.pekko.FaultyNode;
+import kontor.pekko.Pantry;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.persistence.typed.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;

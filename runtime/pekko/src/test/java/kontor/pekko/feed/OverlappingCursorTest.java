@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import kontor.kernel.port.Store.LoggedMessage;
+import kontor.pekko.FaultyNode;
 import org.junit.jupiter.api.Test;
 
 class OverlappingCursorTest {

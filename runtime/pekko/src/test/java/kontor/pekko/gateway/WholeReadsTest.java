@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import kontor.kernel.port.Write;
+import kontor.pekko.FaultyNode;
+import kontor.pekko.Pantry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import kontor.kernel.run.RunHost.EntityAnswer;
+import kontor.pekko.FaultyNode;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;

@@ -1,4 +1,4 @@
-package kontor.pekko;
+package kontor.pekko.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import kontor.kernel.model.Model;
+import kontor.pekko.LiveModel;
+import kontor.pekko.LocalCluster;
 import kontor.testkit.memory.MemoryStore;
 import org.junit.jupiter.api.Test;
 

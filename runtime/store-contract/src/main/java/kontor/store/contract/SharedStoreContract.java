@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.stream.Stream;
-import kontor.kernel.shard.JointWrite;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.shard.log.JointWrite;
 import kontor.sdk.spi.Code;
 import kontor.store.content.FileSweepContract;
 import kontor.store.journal.JournalStore;

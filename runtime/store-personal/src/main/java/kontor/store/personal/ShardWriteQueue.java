@@ -10,9 +10,9 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.RunState;
-import kontor.kernel.shard.JointWrite;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.shard.log.JointWrite;
 
 /** Runs the writes of one shard one at a time, because encrypting a write needs the rows that the previous write has stored. */
 final class ShardWriteQueue {

@@ -18,9 +18,9 @@ import kontor.kernel.model.Model;
 import kontor.kernel.personal.PersonalData;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.StepRecord;
-import kontor.kernel.shard.JointWrite;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.shard.log.JointWrite;
 import kontor.store.content.Holder.Kind;
 import org.jspecify.annotations.Nullable;
 

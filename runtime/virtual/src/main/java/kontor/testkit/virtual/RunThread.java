@@ -19,7 +19,7 @@ import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.TransactionMove;
-import kontor.kernel.shard.EntityCalls;
+import kontor.kernel.shard.entities.EntityCalls;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,8 +11,8 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
-import kontor.kernel.shard.EntityRouting;
 import kontor.kernel.shard.Incarnation;
+import kontor.kernel.shard.entities.EntityRouting;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 

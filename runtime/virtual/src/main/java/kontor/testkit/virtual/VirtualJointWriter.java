@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.port.Store;
-import kontor.kernel.shard.JointLog;
-import kontor.kernel.shard.JointWrite;
+import kontor.kernel.shard.log.JointLog;
+import kontor.kernel.shard.log.JointWrite;
 
 /** Carries out the writes of a {@link JointLog} on a virtual node. They outlive a shard that dies alone. */
 record VirtualJointWriter(VirtualContext context) implements JointLog.Host {

@@ -28,7 +28,6 @@ import kontor.kernel.port.Store.Due;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.Out;
-import kontor.kernel.shard.RunMemory;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardDriver;
 import kontor.kernel.shard.ShardMachine;
@@ -36,7 +35,8 @@ import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardQueries;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot.ListedRun;
-import kontor.kernel.shard.WaitSearches;
+import kontor.kernel.shard.lifecycle.WaitSearches;
+import kontor.kernel.shard.scheduling.RunMemory;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,7 @@ public final class ChainDepth {
     private static final Duration BACKLOG = Duration.ofMinutes(1);
 
     /** Less than a pause, because the chain's own work uses up a part of a throttle's period. */
-    private static final Duration HELD = Limits.CHAIN_PAUSE.dividedBy(2);
+    private static final Duration TIMED_WAIT = Limits.CHAIN_PAUSE.dividedBy(2);
 
     private int depth;
     private Duration slept = Duration.ZERO;
@@ -35,7 +35,8 @@ public final class ChainDepth {
     /** Notes how long the run took to pass its rule's gates. A wait for a turn or a concurrency limit alone is only a backlog. */
     void admitted(FlowControl flow, Duration after) {
         boolean isTimed = flow.collect() != null || flow.limits().stream().anyMatch(limit -> limit.period() != null);
-        if ((isTimed && after.compareTo(HELD) >= 0) || flow.limits().stream().anyMatch(ChainDepth::pacesEveryChain)) {
+        if ((isTimed && after.compareTo(TIMED_WAIT) >= 0)
+                || flow.limits().stream().anyMatch(ChainDepth::pacesEveryChain)) {
             depth = 0;
         }
     }

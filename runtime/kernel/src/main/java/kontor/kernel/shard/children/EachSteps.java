@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.children;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
@@ -21,8 +21,18 @@ import kontor.kernel.run.Branches;
 import kontor.kernel.run.Branches.Stop;
 import kontor.kernel.run.JointUndo;
 import kontor.kernel.run.RandomTokens;
+import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.EachState;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.OpenEach;
+import kontor.kernel.shard.core.Moment;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.PendingReads;
+import kontor.kernel.shard.core.ShardContext;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Hands out the rows of {@code each} steps in pages, spread over all shards, a few pages at a time. The branches of
  * {@code all} and {@code first} are pages of one row, which report an outcome.
  */
-final class EachSteps {
+public final class EachSteps {
     private static final int OPEN_PAGES_PER_SHARD = 64;
 
     private final ShardContext context;
@@ -67,7 +77,7 @@ final class EachSteps {
         }
     }
 
-    EachSteps(
+    public EachSteps(
             ShardContext context,
             Outbox outbox,
             PendingReads reads,
@@ -88,11 +98,11 @@ final class EachSteps {
         return run + "." + step;
     }
 
-    void recover(List<OpenEach> steps, Moment now, Out out) {
+    public void recover(List<OpenEach> steps, Moment now, Out out) {
         steps.forEach(each -> advance(open.get(key(each.run(), each.step())), now, out));
     }
 
-    void open(String run, int step, EachState state, Moment now, Out out) {
+    public void open(String run, int step, EachState state, Moment now, Out out) {
         var each = new OpenStep(run, step, state);
         open.put(key(run, step), each);
         out.event(new ShardEvent.EachMoved(run, step, state));
@@ -100,7 +110,7 @@ final class EachSteps {
     }
 
     /** Whether a run waits at this step for branches. */
-    boolean hasBranches(String run, int step) {
+    public boolean hasBranches(String run, int step) {
         var each = open.get(key(run, step));
         return each != null && each.state.branches() != null;
     }
@@ -112,7 +122,7 @@ final class EachSteps {
     }
 
     /** Cancels a step: no more pages are handed out, and the pages under way are cancelled too. */
-    void cancel(String run, int step, @Nullable String by, boolean undo, Moment now, Out out) {
+    public void cancel(String run, int step, @Nullable String by, boolean undo, Moment now, Out out) {
         var each = open.get(key(run, step));
         if (each == null) {
             return;
@@ -162,7 +172,7 @@ final class EachSteps {
     }
 
     /** Ends a step whose query the store has refused. The rows that were handed out continue. */
-    void refused(String run, int step, Refused refusal, Moment now, Out out) {
+    public void refused(String run, int step, Refused refusal, Moment now, Out out) {
         var each = open.get(key(run, step));
         if (each != null) {
             end(each, each.state.nextPage() == 0 ? refusal : unfinished(each.state, refusal), now, out);
@@ -178,7 +188,7 @@ final class EachSteps {
     }
 
     /** Hands out the ids that were read as the next page. */
-    void read(ActiveRun parent, int step, List<String> ids, Moment now, Out out) {
+    public void read(ActiveRun parent, int step, List<String> ids, Moment now, Out out) {
         var each = open.get(key(parent.run().id(), step));
         if (each == null) {
             return;
@@ -262,12 +272,12 @@ final class EachSteps {
     }
 
     /** Whether a run still waits at this step for rows or branches. */
-    boolean isOpen(String run, int step) {
+    public boolean isOpen(String run, int step) {
         return open.containsKey(key(run, step));
     }
 
     /** Lets another page begin in place of one whose remaining rows wait. */
-    void waits(String run, int step, int page, Moment now, Out out) {
+    public void waits(String run, int step, int page, Moment now, Out out) {
         var each = open.get(key(run, step));
         if (each != null && !each.state.exhausted() && each.state.workingPages().contains(page)) {
             each.state = each.state.afterWaiting(page);
@@ -276,7 +286,7 @@ final class EachSteps {
         }
     }
 
-    void done(Envelope.PageDone done, Moment now, Out out) {
+    public void done(Envelope.PageDone done, Moment now, Out out) {
         var each = open.get(key(done.run(), done.step()));
         if (each == null || !each.state.inFlight().contains(done.page())) {
             return;
@@ -313,7 +323,7 @@ final class EachSteps {
     }
 
     /** Ends a step before all its branches have, and cancels those under way. */
-    void stop(String run, int step, Stop why, Moment now, Out out) {
+    public void stop(String run, int step, Stop why, Moment now, Out out) {
         var each = Objects.requireNonNull(open.get(key(run, step)));
         cancel(run, step, Branches.stopper(run), false, now, out);
         end(each, new Done(Branches.stopped(summary(each.state), why)), now, out);

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.children;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,10 +13,11 @@ import kontor.kernel.message.Wire;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.shard.EachPage;
 import org.jspecify.annotations.Nullable;
 
 /** The pages of {@code each} steps whose rows are visited here, until the last of their runs has ended. */
-final class OpenPages {
+public final class OpenPages {
     private static final int STUCK_FRACTION = 10;
 
     private final Map<String, Page> pages = new HashMap<>();
@@ -49,14 +50,14 @@ final class OpenPages {
     }
 
     /** A page whose runs have all ended, and the shard to report that to. */
-    record Report(int shard, Envelope.PageDone done) {}
+    public record Report(int shard, Envelope.PageDone done) {}
 
-    void open(Message message, int open, int completed, int failed) {
+    public void open(Message message, int open, int completed, int failed) {
         pages.put(message.id(), new Page(message, open, completed, failed));
     }
 
     /** Returns all runs of a page that is still open, including those that have ended. */
-    List<String> runs(Envelope.PageCancelled cancelled) {
+    public List<String> runs(Envelope.PageCancelled cancelled) {
         var page = pages.get(EachPage.id(cancelled.run(), cancelled.step(), cancelled.page()));
         return page == null ? List.of() : runsOf(page);
     }
@@ -67,12 +68,12 @@ final class OpenPages {
                 .toList();
     }
 
-    List<String> ids() {
+    public List<String> ids() {
         return pages.keySet().stream().sorted().toList();
     }
 
     /** Notes whether a row that leaves memory is stuck. */
-    void left(RunRecord row, boolean isStuck) {
+    public void left(RunRecord row, boolean isStuck) {
         if (pages.get(row.message()) instanceof Page page) {
             if (isStuck) {
                 page.stuck.add(row.id());
@@ -87,7 +88,7 @@ final class OpenPages {
      * is down, further rows would only join them.
      */
     @Nullable
-    EachPage beginsToWait(String id, Predicate<String> isAtWork) {
+    public EachPage beginsToWait(String id, Predicate<String> isAtWork) {
         var page = pages.get(id);
         if (page == null
                 || page.waits
@@ -102,7 +103,7 @@ final class OpenPages {
     }
 
     /** Counts a run as open again that was counted as completed. */
-    void reopened(RunRecord run) {
+    public void reopened(RunRecord run) {
         var page = pages.get(run.message());
         if (page != null) {
             page.open++;
@@ -112,7 +113,7 @@ final class OpenPages {
 
     /** Counts a run that has ended. Returns the report of its page if it was the last run, otherwise null. */
     @Nullable
-    Report ended(RunRecord run, boolean hasUndos) {
+    public Report ended(RunRecord run, boolean hasUndos) {
         var page = run.row() == null ? null : pages.get(run.message());
         if (page == null) {
             return null;

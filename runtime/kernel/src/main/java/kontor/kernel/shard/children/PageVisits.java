@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.children;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,15 +20,24 @@ import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.JointUndo;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.EachState;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.core.LoadedRun;
+import kontor.kernel.shard.core.Moment;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.PendingReads;
+import kontor.kernel.shard.core.ShardContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Takes a parent's outcome to the branches and rows that await it, a few pages at a time and the last page first. Each visit starts at the
  * parent's shard, so it arrives after its page. It is stored until it is over, and begins again after a crash.
  */
-final class PageVisits {
+public final class PageVisits {
     /** Begins the key under which the runs of a page are read. */
-    static final String KEY = "page ";
+    public static final String KEY = "page ";
 
     /** How many pages of a parent complete at a time. */
     private static final int COMPLETING = 64;
@@ -41,10 +50,10 @@ final class PageVisits {
     /** By the key of a page until that has been read, and then by each run that they wait for. */
     private final Map<String, List<OpenVisit>> waiting = new HashMap<>();
 
-    static final class OpenVisit {
-        Visit visit;
+    public static final class OpenVisit {
+        public Visit visit;
         /** The runs that have compensated during this visit, with or without success. */
-        final Set<String> tried = new HashSet<>();
+        public final Set<String> tried = new HashSet<>();
 
         private int open;
 
@@ -53,7 +62,7 @@ final class PageVisits {
         }
     }
 
-    PageVisits(ShardContext context, Outbox outbox, PendingReads reads, EachSteps each) {
+    public PageVisits(ShardContext context, Outbox outbox, PendingReads reads, EachSteps each) {
         this.context = context;
         this.outbox = outbox;
         this.reads = reads;
@@ -63,7 +72,7 @@ final class PageVisits {
     // --- at the parent
 
     /** Lets the children of a run complete that has ended without compensating. */
-    void keep(LoadedRun parent, Moment now, Out out) {
+    public void keep(LoadedRun parent, Moment now, Out out) {
         if (parent.hasUndos()) {
             var all = JointUndo.pending(parent.steps);
             for (var one : all) {
@@ -73,7 +82,7 @@ final class PageVisits {
     }
 
     /** Compensates the children of an earlier step. The parent's step waits for the lanes as an {@code each} does for its pages. */
-    void undo(RunRecord parent, int step, JointUndo children, Moment now, Out out) {
+    public void undo(RunRecord parent, int step, JointUndo children, Moment now, Out out) {
         int lanes = Math.min(children.pages(), children.atOnce());
         var inFlight = IntStream.range(0, lanes).boxed().toList();
         each.open(parent.id(), step, new EachState("", Json.object(), null, true, lanes, inFlight, 0, 0), now, out);
@@ -99,7 +108,7 @@ final class PageVisits {
     }
 
     /** Continues a lane, unless its compensation was cancelled. */
-    void visited(Visit visit, Moment now, Out out) {
+    public void visited(Visit visit, Moment now, Out out) {
         var undo = visit.undo();
         if (undo != null && !each.isOpen(visit.parent(), undo.step())) {
             return;
@@ -116,7 +125,7 @@ final class PageVisits {
 
     // --- at the page
 
-    void recover(List<FlowRow> rows, Out out) {
+    public void recover(List<FlowRow> rows, Out out) {
         for (var row : rows) {
             if (row instanceof FlowRow.Visiting visiting) {
                 open(visiting, out);
@@ -124,7 +133,7 @@ final class PageVisits {
         }
     }
 
-    void arrived(Visit visit, Out out) {
+    public void arrived(Visit visit, Out out) {
         var row = new FlowRow.Visiting(visit);
         if (!names.contains(row.name())) {
             out.event(new ShardEvent.FlowMoved(row.name(), row));
@@ -144,7 +153,7 @@ final class PageVisits {
     }
 
     /** Takes the runs of a page. It has none if it was never handed out, or if they had nothing to undo and were deleted. */
-    void read(String key, List<String> runs, Moment now, Out out) {
+    public void read(String key, List<String> runs, Moment now, Out out) {
         if (reads.isCurrent(key, out)) {
             for (var visit : of(key)) {
                 runs.reversed().forEach(run -> await(run, visit, out));
@@ -154,19 +163,19 @@ final class PageVisits {
     }
 
     /** Returns the visits that wait for a run. */
-    List<OpenVisit> of(String run) {
+    public List<OpenVisit> of(String run) {
         return List.copyOf(waiting.getOrDefault(run, List.of()));
     }
 
     /** Reads a run again if a visit waits for it. */
-    void changed(String run, Out out) {
+    public void changed(String run, Out out) {
         if (waiting.containsKey(run)) {
             reads.request(run, out);
         }
     }
 
     /** Notes that a visit has nothing more to do for a run. */
-    void done(String run, OpenVisit visit, Moment now, Out out) {
+    public void done(String run, OpenVisit visit, Moment now, Out out) {
         waiting.computeIfPresent(run, (_, visits) -> visits.remove(visit) && visits.isEmpty() ? null : visits);
         if (--visit.open == 0) {
             var name = new FlowRow.Visiting(visit.visit).name();

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.children;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
@@ -12,11 +12,11 @@ import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Derives a run's error from its {@code each} steps: if a row has failed, so has the run. */
-final class RowFailures {
+public final class RowFailures {
     private RowFailures() {}
 
     /** Returns the error of a run with these steps; null if no row has failed. */
-    static @Nullable Refused of(List<StepRecord> steps) {
+    public static @Nullable Refused of(List<StepRecord> steps) {
         long all = 0;
         long failed = 0;
         var failures = new ArrayList<JsonNode>();

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.core;
 
 import java.time.Instant;
 import kontor.kernel.message.Cause;
@@ -14,7 +14,7 @@ import kontor.sdk.builtin.Task;
 import org.jspecify.annotations.Nullable;
 
 /** Recognises the steps of {@code user.decide}, so that a task ends with the run that waits for it. */
-final class AwaitedTask {
+public final class AwaitedTask {
     private static final String TASKS = $.Task.name() + "/";
     private static final String REASON = "the run that waited for the answer has been stopped";
 
@@ -40,7 +40,7 @@ final class AwaitedTask {
     }
 
     /** Returns the message that lets the task expire. It takes the id of the step that created the task, which sent none. */
-    static Message withdrawal(StepRecord task, RunRecord run, Message cause, Instant now) {
+    public static Message withdrawal(StepRecord task, RunRecord run, Message cause, Instant now) {
         var id = task.target().substring(TASKS.length());
         var type = $.Task.complete.name();
         var data = Json.of(new Task.Complete(id, Task.EXPIRED, REASON));

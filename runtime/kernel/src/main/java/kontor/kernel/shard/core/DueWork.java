@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.core;
 
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -8,15 +8,16 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import kontor.kernel.port.Store.Due;
+import kontor.kernel.shard.scheduling.RunQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs and delayed messages of a shard that are due and have not been read or sent, oldest first. A run has its place only while it is
  * read. After that its rule and subject are known, and the {@link RunQueue} paces it without holding up the others.
  */
-final class Backlog {
-    /** A backlog of up to this many windows is not a flood. */
-    static final int BURST_WINDOWS = 4;
+public final class DueWork {
+    /** Up to this many windows of due work are not a flood. */
+    public static final int BURST_WINDOWS = 4;
 
     /** A flood pauses while the shard has this many windows of envelopes under way. */
     private static final int BUSY_WINDOWS = 8;
@@ -24,7 +25,7 @@ final class Backlog {
     /**
      * After this many nudges without a start, another window starts: the earlier ones may be waiting for it.
      */
-    static final int STALLED_NUDGES = 3;
+    public static final int STALLED_NUDGES = 3;
 
     private final int window;
     private final Deque<Due> waiting = new ArrayDeque<>();
@@ -34,16 +35,16 @@ final class Backlog {
     private int stalled;
     private int overdue;
 
-    Backlog(int window) {
+    public DueWork(int window) {
         this.window = window;
     }
 
-    void add(Due due) {
+    public void add(Due due) {
         waiting.add(due);
     }
 
     /** Sets an item aside until the node is resumed. */
-    void defer(Due due) {
+    public void defer(Due due) {
         deferred.add(due);
     }
 
@@ -53,7 +54,7 @@ final class Backlog {
         }
     }
 
-    void addDeferred() {
+    public void addDeferred() {
         waiting.addAll(deferred);
         deferred.clear();
     }
@@ -64,7 +65,7 @@ final class Backlog {
      * @param load the shard's envelopes under way
      */
     @Nullable
-    Due next(IntSupplier load) {
+    public Due next(IntSupplier load) {
         if (waiting.isEmpty() || !hasRoom(load)) {
             return null;
         }
@@ -81,25 +82,25 @@ final class Backlog {
         return overdue > 0 || !isFlood() || (begun.size() < window && load.getAsInt() < BUSY_WINDOWS * window);
     }
 
-    boolean isFlood() {
+    public boolean isFlood() {
         return waiting.size() + Math.max(sinceNudge, begun.size()) > BURST_WINDOWS * window;
     }
 
-    boolean hasBegun(String run) {
+    public boolean hasBegun(String run) {
         return !begun.isEmpty() && begun.contains(run);
     }
 
     /** Gives a place to something that is being read. */
-    void begin(String key) {
+    public void begin(String key) {
         begun.add(key);
     }
 
     /** Notes that a run has been read. */
-    void finished(String run) {
+    public void finished(String run) {
         begun.remove(run);
     }
 
-    void nudge() {
+    public void nudge() {
         stalled = waiting.isEmpty() || sinceNudge > 0 ? 0 : stalled + 1;
         sinceNudge = 0;
         if (stalled >= STALLED_NUDGES) {
@@ -108,7 +109,7 @@ final class Backlog {
         }
     }
 
-    int size() {
+    public int size() {
         return waiting.size();
     }
 }

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.core;
 
 import java.time.Instant;
 import java.util.List;
@@ -14,20 +14,21 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
+import kontor.kernel.shard.EachPage;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** A run in memory: executing, or waiting for its turn. */
-final class LoadedRun {
-    RunRecord run;
-    final Message message;
+public final class LoadedRun {
+    public RunRecord run;
+    public final Message message;
     /** The steps with which it was started. */
-    final List<StepRecord> steps;
+    public final List<StepRecord> steps;
 
-    final PreviousAttempt previous;
-    long token;
+    public final PreviousAttempt previous;
+    public long token;
     /** Since when it has been ready to continue. */
-    Instant due;
+    public Instant due;
 
     private final TreeSet<Integer> open = new TreeSet<>();
     /** Whether the step after the last recorded one may have been a write that has taken effect. */
@@ -43,7 +44,7 @@ final class LoadedRun {
     private @Nullable StepRecord compensationMarker;
     private Set<String> handled = Set.of();
 
-    LoadedRun(RunRecord run, Message message, List<StepRecord> steps, PreviousAttempt previous) {
+    public LoadedRun(RunRecord run, Message message, List<StepRecord> steps, PreviousAttempt previous) {
         this.run = run;
         this.message = message;
         this.steps = steps;
@@ -54,7 +55,7 @@ final class LoadedRun {
     }
 
     /** Estimates its heap. Parsed JSON takes about six times its text, and the rule has a copy as records. */
-    long bytes() {
+    public long bytes() {
         long text = EachPage.parentBytesOf(message);
         // The rows of a page share the JSON of their page and their parent.
         text = run.row() == null || EachPage.isBranch(message) ? text + Sizes.of(message.data()) : text / 4;
@@ -64,12 +65,12 @@ final class LoadedRun {
         return 1_000 + 8 * text;
     }
 
-    Ticket ticket() {
+    public Ticket ticket() {
         return new Ticket(run, message, steps, previous.isClean(), previous == PreviousAttempt.INTERRUPTED);
     }
 
     /** Notes a recorded step. */
-    void note(StepRecord step) {
+    public void note(StepRecord step) {
         if (step.index() >= last) {
             last = step.index();
             lastKind = StepKind.of(step);
@@ -103,31 +104,31 @@ final class LoadedRun {
     }
 
     /** Notes that an open step has its outcome. */
-    void answered(int step) {
+    public void answered(int step) {
         open.remove(step);
     }
 
     /** Whether it has certainly taken no step, so that another run may go before it. */
-    boolean isUntouched() {
+    public boolean isUntouched() {
         return previous != PreviousAttempt.INTERRUPTED && (last < 0 || (last == 0 && lastKind == StepKind.DISCARDED));
     }
 
     /** Returns what precedes its next attempt if it stops now, between two steps. */
-    PreviousAttempt soFar() {
+    public PreviousAttempt soFar() {
         return previous == PreviousAttempt.NONE && !isUntouched() ? PreviousAttempt.SUSPENDED : previous;
     }
 
-    boolean isOpen(int step) {
+    public boolean isOpen(int step) {
         return open.contains(step);
     }
 
     /** Whether the run executes, and can do nothing before this step has its outcome. */
-    boolean waitsAt(int step) {
+    public boolean waitsAt(int step) {
         return token > 0 && step == last && isOpen(step);
     }
 
     /** Whether it waits for runs that it has started: a command, the rows of an {@code each}, or branches. */
-    boolean waitsForOtherRuns() {
+    public boolean waitsForOtherRuns() {
         return run.state() == RunState.WAITING
                 && (lastKind == StepKind.ASK
                         || lastKind == StepKind.EACH
@@ -136,22 +137,22 @@ final class LoadedRun {
     }
 
     /** Whether the body of a batch was given this message. */
-    boolean hasHandled(String message) {
+    public boolean hasHandled(String message) {
         return handled.contains(message);
     }
 
     /** Notes that its attempt has ended without the answer to a step. */
-    void interrupted() {
+    public void interrupted() {
         isInDoubt = true;
     }
 
     /** Whether a cancelled run may have made a write that it has not recorded. */
-    boolean isCutOff() {
+    public boolean isCutOff() {
         return needsConsent || (isInDoubt && !isOpen(last));
     }
 
     /** Whether a run that does not execute has a step that may have had its effect, and whose {@code undo} it has not reached. */
-    boolean mayOweUndo() {
+    public boolean mayOweUndo() {
         return compensationMarker == null
                 && run.state() != RunState.BLOCKED
                 && !run.state().ended()
@@ -174,28 +175,28 @@ final class LoadedRun {
 
     /** The step that created the task for whose answer the run waits; null if there is none. */
     @Nullable
-    StepRecord awaitedTask() {
+    public StepRecord awaitedTask() {
         return task;
     }
 
     /** Whether the run has registered compensations. */
-    boolean hasUndos() {
+    public boolean hasUndos() {
         return undos || jointUndos;
     }
 
     /** The marker that began its compensation; null if the run is not compensating. */
     @Nullable
-    StepRecord compensationMarker() {
+    public StepRecord compensationMarker() {
         return compensationMarker;
     }
 
     /** The index after its last step, which a new marker takes. */
-    int nextStep() {
+    public int nextStep() {
         return last + 1;
     }
 
     /** The first step whose outcome is not known; the next index if all are known. */
-    int firstOpen() {
+    public int firstOpen() {
         return open.isEmpty() ? nextStep() : open.first();
     }
 }

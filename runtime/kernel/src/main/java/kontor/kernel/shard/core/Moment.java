@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.core;
 
 import java.time.Instant;
 
@@ -8,8 +8,8 @@ import java.time.Instant;
  * @param clock when the shard decides; gates go by this
  * @param date the time that records show: for an operation and all that follows from it, when it was given
  */
-record Moment(Instant clock, Instant date) {
-    static Moment of(Instant clock) {
+public record Moment(Instant clock, Instant date) {
+    public static Moment of(Instant clock) {
         return new Moment(clock, clock);
     }
 }

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.core;
 
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -16,6 +16,10 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.PendingMessages;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.RunHost;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 
@@ -24,9 +28,9 @@ import kontor.kernel.shard.ShardSnapshot.Outgoing;
  * destination, and the receiver keeps a watermark for each source forever, so every envelope takes effect once and in
  * order.
  */
-final class Outbox {
+public final class Outbox {
     /** The maximum number of envelopes under way to one shard. */
-    static final int WINDOW = 256;
+    public static final int WINDOW = 256;
 
     private final ShardContext context;
     private final Receiver receiver;
@@ -38,16 +42,16 @@ final class Outbox {
     private final Map<Integer, Long> oldestAtLastNudge = new HashMap<>();
     // A delayed message's timer may have been set twice: from the record that delayed it, and from the store.
     private final RecentValues undelayed = new RecentValues();
-    private final Set<String> backlogged = new HashSet<>();
+    private final Set<String> dueDelayed = new HashSet<>();
     private int size;
 
     /** Takes an envelope that has arrived at its shard. */
     @FunctionalInterface
-    interface Receiver {
+    public interface Receiver {
         void receive(Envelope envelope, Moment now, Out out);
     }
 
-    Outbox(ShardContext context, Receiver receiver, ShardSnapshot snapshot) {
+    public Outbox(ShardContext context, Receiver receiver, ShardSnapshot snapshot) {
         this.context = context;
         this.receiver = receiver;
         posted.putAll(snapshot.posted());
@@ -61,14 +65,14 @@ final class Outbox {
         size++;
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
     // --- sending
 
     /** Sends a message of a run: now or later, to its subject's shard or, without a subject, to this one. */
-    void send(RunHost.Outgoing send, Instant now, Out out) {
+    public void send(RunHost.Outgoing send, Instant now, Out out) {
         var due = send.due();
         if (due != null && due.isAfter(now)) {
             var message = PendingMessages.delayed(context.model(), send.message());
@@ -87,33 +91,33 @@ final class Outbox {
                 out);
     }
 
-    void recoverDelayed(DelayedMessage delayed, Out out) {
+    public void recoverDelayed(DelayedMessage delayed, Out out) {
         out.effect(new Effect.Timer(new Due(delayed.due(), null, Due.outline(delayed.message()))));
     }
 
     /** Notes that a delayed message is due. Returns false if that was already noted. */
-    boolean isNewlyDue(Message message) {
-        return undelayed.get(message.id()) == null && backlogged.add(message.id());
+    public boolean isNewlyDue(Message message) {
+        return undelayed.get(message.id()) == null && dueDelayed.add(message.id());
     }
 
-    void noteSent(Message delayed) {
-        backlogged.remove(delayed.id());
+    public void noteSent(Message delayed) {
+        dueDelayed.remove(delayed.id());
         undelayed.add(delayed.id(), "");
     }
 
-    void undelay(Message message, Instant now, Out out) {
+    public void undelay(Message message, Instant now, Out out) {
         noteSent(message);
         out.event(new ShardEvent.Undelayed(message.id()));
         route(PendingMessages.due(context.model(), message), message.subject().equals(message.id()), now, out);
     }
 
     /** Posts a signal of flow control. */
-    void signal(int to, GateSignal signal, Instant now, Out out) {
+    public void signal(int to, GateSignal signal, Instant now, Out out) {
         post(to, new Envelope.Flow(signal), Moment.of(now), out);
     }
 
     /** Posts an envelope. An envelope for this shard is received in the same record. */
-    void post(int to, Envelope envelope, Moment now, Out out) {
+    public void post(int to, Envelope envelope, Moment now, Out out) {
         if (to == context.shard()) {
             receiver.receive(envelope, now, out);
             return;
@@ -142,7 +146,7 @@ final class Outbox {
         }
     }
 
-    void acknowledged(int by, long sequence, Out out) {
+    public void acknowledged(int by, long sequence, Out out) {
         var queue = waiting.get(by);
         while (queue != null && !queue.isEmpty() && queue.getFirst().sequence() <= sequence) {
             queue.removeFirst();
@@ -157,13 +161,13 @@ final class Outbox {
     }
 
     /** Adds the deferred acknowledgements to a record that is written anyway. They only save a resend. */
-    void addDeferred(Out out) {
+    public void addDeferred(Out out) {
         delivered.forEach((to, sequence) -> out.event(new ShardEvent.Delivered(to, sequence)));
         delivered.clear();
     }
 
     /** Resends envelopes that were already unacknowledged at the previous nudge, and records deferred acknowledgements. */
-    void nudge(Out out) {
+    public void nudge(Out out) {
         undelayed.nudge();
         waiting.forEach((to, queue) -> {
             var oldest = queue.getFirst().sequence();
@@ -175,13 +179,13 @@ final class Outbox {
         addDeferred(out);
     }
 
-    void resend(Out out) {
+    public void resend(Out out) {
         List.copyOf(waiting.keySet()).forEach(to -> pump(to, out));
     }
 
     // --- receiving
 
-    void deliver(int from, List<Outgoing> envelopes, Instant now, Out out) {
+    public void deliver(int from, List<Outgoing> envelopes, Instant now, Out out) {
         long watermark = watermarks.getOrDefault(from, 0L);
         for (var outgoing : envelopes) {
             if (outgoing.sequence() == watermark + 1) {

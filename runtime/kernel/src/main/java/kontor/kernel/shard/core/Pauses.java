@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.core;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -13,10 +13,11 @@ import kontor.kernel.port.KnownPauses;
 import kontor.kernel.port.RulePauses;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunSelection;
+import kontor.kernel.shard.PausedRules;
 import org.jspecify.annotations.Nullable;
 
 /** What operators hold back, as one shard knows it: the node, single rules, the runs of a resumed rule, and those that a job is cancelling. */
-final class Pauses {
+public final class Pauses {
     private Model model;
     private boolean ofNode;
     private KnownPauses known = KnownPauses.NONE;
@@ -38,7 +39,7 @@ final class Pauses {
     }
 
     /** Returns the previous pauses. */
-    KnownPauses follow(KnownPauses next, ResumeRates shared) {
+    public KnownPauses follow(KnownPauses next, ResumeRates shared) {
         var before = known;
         known = next;
         rates = shared;
@@ -54,21 +55,21 @@ final class Pauses {
 
     // --- the node and its rules
 
-    boolean isNodePaused() {
+    public boolean isNodePaused() {
         return ofNode;
     }
 
-    void setNodePaused(boolean next) {
+    public void setNodePaused(boolean next) {
         ofNode = next;
     }
 
     /** Whether the runs of all rules that can be paused must wait. */
-    boolean holdsAll() {
+    public boolean holdsAll() {
         return ofNode || known.isStale();
     }
 
     /** Returns why all runs of a rule must wait; null if they need not. */
-    Hold.@Nullable Reason reasonFor(String rule) {
+    public Hold.@Nullable Reason reasonFor(String rule) {
         if (isPaused(rule)) {
             return Hold.Reason.RULE_PAUSE;
         }
@@ -78,20 +79,20 @@ final class Pauses {
         return ofNode ? Hold.Reason.NODE_PAUSE : Hold.Reason.STALE_PAUSES;
     }
 
-    boolean holds(String rule) {
+    public boolean holds(String rule) {
         return reasonFor(rule) != null;
     }
 
     /** Whether this rule itself is paused. */
-    boolean isPaused(String rule) {
+    public boolean isPaused(String rule) {
         return known.rules().holds(model.firstNameOf(rule));
     }
 
-    boolean hasPausedRules() {
+    public boolean hasPausedRules() {
         return !known.rules().paused().isEmpty();
     }
 
-    Duration pausedSince(String rule, Instant start) {
+    public Duration pausedSince(String rule, Instant start) {
         return pauseOf(rule) instanceof RulePauses.Pause pause ? pause.lengthSince(start) : Duration.ZERO;
     }
 
@@ -102,7 +103,7 @@ final class Pauses {
     // --- the rate of a resumption
 
     /** Whether a run that has been ready since a time was held by a pause that has ended with a rate, and has yet to pass that. */
-    boolean awaitsRate(String run, String rule, Instant due) {
+    public boolean awaitsRate(String run, String rule, Instant due) {
         return pauseOf(rule) instanceof RulePauses.Pause pause
                 && pause.rate() != null
                 && !due.isAfter(pause.last().at())
@@ -110,7 +111,7 @@ final class Pauses {
     }
 
     /** Returns whether that rate lets a run pass now, and counts it if so. */
-    boolean passesRate(String run, String rule) {
+    public boolean passesRate(String run, String rule) {
         var pause = pauseOf(rule);
         boolean passes = rates == null || pause == null || pause.rate() == null || rates.take(rule, pause.rate());
         if (passes) {
@@ -120,14 +121,14 @@ final class Pauses {
     }
 
     /** Lets the runs of a rule that is paused again wait for the rate of its next resumption. */
-    void resetRate(String rule) {
+    public void resetRate(String rule) {
         pastRate.values().removeIf(rule::equals);
     }
 
     // --- cancellations
 
     /** Returns whether a job is about to cancel a run. One that has been cancelled may have to execute, in order to compensate. */
-    boolean setsAside(RunRecord run) {
+    public boolean setsAside(RunRecord run) {
         if (cancellations.isEmpty()) {
             return false;
         }
@@ -142,12 +143,12 @@ final class Pauses {
 
     /** Returns the hold of a run that has been set aside; null for any other. */
     @Nullable
-    Hold cancellationOf(String run) {
+    public Hold cancellationOf(String run) {
         return jobsByRun.get(run) instanceof String job ? new Hold(Hold.Reason.CANCELLATION, null, job) : null;
     }
 
     /** Forgets a run that has started or ended. */
-    void forget(String run) {
+    public void forget(String run) {
         pastRate.remove(run);
         jobsByRun.remove(run);
     }

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.core;
 
 import java.time.Instant;
 import java.util.HashMap;
@@ -7,13 +7,15 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import kontor.kernel.port.Store.Due;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
 
 /**
  * The runs that are being read from the store, with at most one read per run. If a run changes while it is being read,
  * its revision rises and it is read again: continuing from a stale read would repeat steps.
  */
-final class PendingReads {
-    private final Backlog backlog;
+public final class PendingReads {
+    private final DueWork dueWork;
     private final Map<String, Read> reads = new HashMap<>();
     private final Set<String> failed = new LinkedHashSet<>();
     private final Set<String> starting = new HashSet<>();
@@ -23,12 +25,12 @@ final class PendingReads {
         long requested;
     }
 
-    PendingReads(Backlog backlog) {
-        this.backlog = backlog;
+    public PendingReads(DueWork dueWork) {
+        this.dueWork = dueWork;
     }
 
     /** Reads a run, unless it is being read. */
-    void request(String run, Out out) {
+    public void request(String run, Out out) {
         if (reads.putIfAbsent(run, new Read()) == null) {
             out.effect(new Effect.Load(run));
         }
@@ -38,7 +40,7 @@ final class PendingReads {
      * Reads a run that is about to execute. If the store has all its changes, the read waits for no record, and the
      * decisions so far can share the record of the run's first step.
      */
-    void requestToExecute(String run, Out out) {
+    public void requestToExecute(String run, Out out) {
         if (reads.containsKey(run) || out.mayChange(run)) {
             request(run, out);
         } else {
@@ -49,12 +51,12 @@ final class PendingReads {
     }
 
     /** Whether a run will execute as soon as a read under way is done. */
-    boolean anyStarting() {
+    public boolean anyStarting() {
         return !starting.isEmpty();
     }
 
     /** Notes that a run has changed, which makes a read under way stale. */
-    void changed(String run) {
+    public void changed(String run) {
         var read = reads.get(run);
         if (read != null) {
             read.revision++;
@@ -62,23 +64,23 @@ final class PendingReads {
     }
 
     /** Notes that the outcome that a run waits for is recorded. The run continues when the shard has room. */
-    void answered(String run) {
+    public void answered(String run) {
         changed(run);
-        backlog.add(new Due(Instant.MIN, run, null));
+        dueWork.add(new Due(Instant.MIN, run, null));
     }
 
     /** Reads a run again when the node is resumed. */
-    void defer(String run) {
-        backlog.defer(new Due(Instant.MIN, run, null));
+    public void defer(String run) {
+        dueWork.defer(new Due(Instant.MIN, run, null));
     }
 
     /** Takes that back for a run that has ended. */
-    void undefer(String run) {
-        backlog.undefer(run);
+    public void undefer(String run) {
+        dueWork.undefer(run);
     }
 
     /** Returns whether a finished read shows the run's current state. A stale read is repeated. */
-    boolean isCurrent(String run, Out out) {
+    public boolean isCurrent(String run, Out out) {
         starting.remove(run);
         var read = reads.get(run);
         if (read == null) {
@@ -93,18 +95,18 @@ final class PendingReads {
         return false;
     }
 
-    void failed(String run) {
+    public void failed(String run) {
         starting.remove(run);
         failed.add(run);
     }
 
     /** Repeats the reads that failed. */
-    void retry(Out out) {
+    public void retry(Out out) {
         failed.forEach(run -> out.effect(new Effect.Load(run)));
         failed.clear();
     }
 
-    boolean anyFailed() {
+    public boolean anyFailed() {
         return !failed.isEmpty();
     }
 }

@@ -1,14 +1,12 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.core;
 
 import java.time.Duration;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import kontor.kernel.rate.Buckets;
 import kontor.sdk.Rate;
-import org.jetbrains.annotations.ApiStatus;
 
 /** Spaces out the runs of resumed rules, for all shards of a node. Safe for all threads. */
-@ApiStatus.Internal
 public final class ResumeRates {
     private final Buckets buckets = new Buckets();
     private final DoubleSupplier share;

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.core;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,14 +11,16 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.port.Gateway.RunView;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Effect.Result;
+import kontor.kernel.shard.Out;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The callers that wait for the runs of their messages to end. They are only in memory: after a crash a caller repeats
  * its request.
  */
-final class RunWaiters {
+public final class RunWaiters {
     private final ShardContext context;
     private final Map<Object, Submission> byWaiter = new IdentityHashMap<>();
     private final Map<String, OpenMessage> byRun = new HashMap<>();
@@ -54,12 +56,12 @@ final class RunWaiters {
         }
     }
 
-    RunWaiters(ShardContext context) {
+    public RunWaiters(ShardContext context) {
         this.context = context;
     }
 
     /** Collects the results of one submission. */
-    final class ResultCollector {
+    public final class ResultCollector {
         private final Submission waiting;
         private final boolean wait;
 
@@ -68,11 +70,11 @@ final class RunWaiters {
             this.wait = wait;
         }
 
-        void refused(Result result) {
+        public void refused(Result result) {
             waiting.results.add(result);
         }
 
-        void taken(Message message, List<RunRecord> runs) {
+        public void taken(Message message, List<RunRecord> runs) {
             var open = new OpenMessage(waiting, message);
             for (var run : runs) {
                 open.runs.put(run.id(), view(run));
@@ -87,7 +89,7 @@ final class RunWaiters {
             waiting.results.add(open);
         }
 
-        void done(Out out) {
+        public void done(Out out) {
             if (waiting.open == 0) {
                 answer(waiting, out);
             } else {
@@ -101,16 +103,16 @@ final class RunWaiters {
         return reason == Hold.Reason.RULE_PAUSE || reason == Hold.Reason.NODE_PAUSE;
     }
 
-    ResultCollector collect(Object waiter, boolean wait) {
+    public ResultCollector collect(Object waiter, boolean wait) {
         return new ResultCollector(waiter, wait);
     }
 
-    static RunView view(RunRecord run) {
+    public static RunView view(RunRecord run) {
         return new RunView(run.id(), run.rule(), run.state(), run.error());
     }
 
     /** Notes a run's new state. If the run has ended, answers the callers that wait for it. */
-    void moved(RunRecord run, @Nullable Outcome outcome, Out out) {
+    public void moved(RunRecord run, @Nullable Outcome outcome, Out out) {
         if (run.state().ended()) {
             ended(run.id(), out);
         }
@@ -134,16 +136,16 @@ final class RunWaiters {
     }
 
     /** Registers a caller that has resent a message, and waits for a run of the original. */
-    void watch(String run, Object waiter) {
+    public void watch(String run, Object waiter) {
         watchers.computeIfAbsent(run, _ -> new ArrayList<>()).add(waiter);
         watched.put(waiter, run);
     }
 
-    void ended(String run, Out out) {
+    public void ended(String run, Out out) {
         List.copyOf(watchers.getOrDefault(run, List.of())).forEach(waiter -> stop(waiter, out));
     }
 
-    void stop(Object waiter, Out out) {
+    public void stop(Object waiter, Out out) {
         var run = watched.remove(waiter);
         if (run != null) {
             watchers.computeIfPresent(run, (_, all) -> all.remove(waiter) && all.isEmpty() ? null : all);

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.core;
 
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -13,7 +13,7 @@ import kontor.kernel.run.RunRecord;
 import org.jspecify.annotations.Nullable;
 
 /** The values that all parts of one shard share. Only the release and the pauses change. */
-final class ShardContext {
+public final class ShardContext {
     private final int shard;
     private final int shards;
     private final DoubleSupplier jitter;
@@ -24,7 +24,7 @@ final class ShardContext {
     private BiConsumer<RunPhase, Transition> observer = (_, _) -> {};
     private BiFunction<RunRecord, Message, RunRecord> naming = (run, _) -> run;
 
-    ShardContext(int shard, int shards, Model model, DoubleSupplier jitter, LogicalClock clock, Guard guard) {
+    public ShardContext(int shard, int shards, Model model, DoubleSupplier jitter, LogicalClock clock, Guard guard) {
         this.shard = shard;
         this.shards = shards;
         this.model = model;
@@ -34,60 +34,60 @@ final class ShardContext {
         this.pauses = new Pauses(model);
     }
 
-    int shard() {
+    public int shard() {
         return shard;
     }
 
-    int shards() {
+    public int shards() {
         return shards;
     }
 
-    Model model() {
+    public Model model() {
         return model;
     }
 
-    void deploy(Model next) {
+    public void deploy(Model next) {
         model = next;
         pauses.deploy(next);
     }
 
-    Pauses pauses() {
+    public Pauses pauses() {
         return pauses;
     }
 
     /** Returns a run in its next phase. Every change of a phase in the shard goes through here. */
-    RunRecord after(Transition transition, RunRecord run, @Nullable PreviousAttempt previous) {
+    public RunRecord after(Transition transition, RunRecord run, @Nullable PreviousAttempt previous) {
         observer.accept(run.phase(), transition);
         return transition.apply(run, previous);
     }
 
-    RunRecord after(Transition transition, RunRecord run) {
+    public RunRecord after(Transition transition, RunRecord run) {
         return after(transition, run, null);
     }
 
-    void observe(BiConsumer<RunPhase, Transition> by) {
+    public void observe(BiConsumer<RunPhase, Transition> by) {
         observer = by;
     }
 
     /** Draws a number from 0 to 1. */
-    double chance() {
+    public double chance() {
         return jitter.getAsDouble();
     }
 
-    LogicalClock clock() {
+    public LogicalClock clock() {
         return clock;
     }
 
-    Guard guard() {
+    public Guard guard() {
         return guard;
     }
 
-    void nameRuns(BiFunction<RunRecord, Message, RunRecord> by) {
+    public void nameRuns(BiFunction<RunRecord, Message, RunRecord> by) {
         naming = by;
     }
 
     /** Returns a new run with its final id and start. */
-    RunRecord named(RunRecord run, Message message) {
+    public RunRecord named(RunRecord run, Message message) {
         return naming.apply(run, message);
     }
 }

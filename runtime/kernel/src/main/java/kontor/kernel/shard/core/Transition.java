@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.core;
 
 import static kontor.kernel.run.RunPhase.AWAITING_PARENT;
 import static kontor.kernel.run.RunPhase.BLOCKED;
@@ -18,7 +18,6 @@ import java.util.Set;
 import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * <p>A run is accepted as {@code EXECUTING}, or as {@code BLOCKED} if its rule is gone. If something holds it, it is queued in the same
  * record, so a run that starts at once needs no further event. The members of a batch only mirror the state of its leader.
  */
-@ApiStatus.Internal
 public enum Transition {
     /** Nothing holds it any longer. This precedes its first effect in the shard's log. */
     START(EXECUTING, from(QUEUED)),

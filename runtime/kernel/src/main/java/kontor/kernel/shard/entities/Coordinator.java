@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.entities;
 
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -21,13 +21,18 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.message.TransactionSignal;
 import kontor.kernel.message.TransactionSignal.Link;
 import kontor.kernel.run.TransactionMove;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.core.Moment;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.ShardContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the transactions of the shard's runs, by two-phase commit with presumed abort: it stores only the decision to commit, and a
  * transaction that it does not know is over.
  */
-final class Coordinator {
+public final class Coordinator {
     private final ShardContext context;
     private final Outbox outbox;
 
@@ -45,13 +50,13 @@ final class Coordinator {
     /** A decision, the shards that have not reported it as applied, and those that hold messages back until all have. */
     private record Committing(Decision decision, Set<Integer> pending, Set<Integer> holding) {}
 
-    Coordinator(ShardContext context, Outbox outbox) {
+    public Coordinator(ShardContext context, Outbox outbox) {
         this.context = context;
         this.outbox = outbox;
     }
 
     /** The reports that arrived before the restart are not stored, so it asks for them again. */
-    void recover(List<FlowRow> rows, Instant now, Out out) {
+    public void recover(List<FlowRow> rows, Instant now, Out out) {
         for (var row : rows) {
             if (row instanceof Decision decision) {
                 announce(decision, List.of(), now, out);
@@ -60,7 +65,7 @@ final class Coordinator {
         }
     }
 
-    void handle(String run, TransactionMove move, Instant now, Out out) {
+    public void handle(String run, TransactionMove move, Instant now, Out out) {
         switch (move) {
             case TransactionMove.Begin begin -> {
                 open.put(run, begin);
@@ -77,7 +82,7 @@ final class Coordinator {
     }
 
     /** Aborts the transaction that a run is preparing, if there is one. */
-    void abandon(String run, Instant now, Out out) {
+    public void abandon(String run, Instant now, Out out) {
         if (open.containsKey(run)) {
             var begin = close(run);
             release(begin.transaction(), shardsOf(begin.ids()), now, out);
@@ -109,7 +114,7 @@ final class Coordinator {
         }
     }
 
-    void applied(TransactionSignal.Applied report, Instant now, Out out) {
+    public void applied(TransactionSignal.Applied report, Instant now, Out out) {
         var id = report.transaction();
         var one = committing.get(id);
         if (one == null) {
@@ -129,25 +134,25 @@ final class Coordinator {
         }
     }
 
-    void inquire(TransactionSignal.Inquire question, Instant now, Out out) {
+    public void inquire(TransactionSignal.Inquire question, Instant now, Out out) {
         var id = question.transaction();
         if (!openIds.contains(id) && !committing.containsKey(id)) {
             release(id, List.of(question.shard()), now, out);
         }
     }
 
-    boolean isBusy() {
+    public boolean isBusy() {
         return !open.isEmpty() || !committing.isEmpty();
     }
 
     /** Whether a run must wait until its transaction has been applied. */
-    boolean holds(String run) {
+    public boolean holds(String run) {
         return waitingRuns.contains(run);
     }
 
     /** Returns a run whose transaction has been applied by all shards, and lets it continue; null if there is none. */
     @Nullable
-    String nextFinished() {
+    public String nextFinished() {
         var run = finishedRuns.poll();
         if (run != null) {
             waitingRuns.remove(run);

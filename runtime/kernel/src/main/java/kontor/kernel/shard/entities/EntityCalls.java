@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.entities;
 
 import java.time.Duration;
 import java.time.InstantSource;
@@ -10,11 +10,9 @@ import kontor.kernel.entity.Sender;
 import kontor.kernel.message.Ids;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Gives each request of an incarnation's runs its {@link Sender}, which {@link Leases} checks at the entity. Safe for all threads. */
-@ApiStatus.Internal
 public final class EntityCalls {
     private final int shard;
     private final int shards;
@@ -28,7 +26,7 @@ public final class EntityCalls {
         }
     }
 
-    EntityCalls(int shard, int shards, long nonce) {
+    public EntityCalls(int shard, int shards, long nonce) {
         this.shard = shard;
         this.shards = shards;
         this.unused = new Route(nonce);

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.entities;
 
 import java.time.Instant;
 import java.util.Iterator;
@@ -13,7 +13,8 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
-import org.jetbrains.annotations.ApiStatus;
+import kontor.kernel.shard.Incarnation;
+import kontor.kernel.shard.NewEntities;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * event without an actor ({@link NewEntities}). Every other step goes to the entity's actor. Either way the write enters the log of the entity's shard.
  * The one exception is {@link DirectCreate} on a single node; docs/internals/log.md says what it gains.
  */
-@ApiStatus.Internal
 public record EntityRouting(Host host, EntityRequest request) {
     /** A shard that is running on this node, with the means to decide its writes. */
     public record Owner(Incarnation incarnation, EntityWrites writes) {}

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.entities;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -18,13 +18,19 @@ import kontor.kernel.message.EntityVersion;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.TransactionSignal;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.core.Moment;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.ShardContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The reservations of the shard's entities. It stores them, and ends each only by its coordinator's decision. The messages that a commit
  * causes are held back until every shard has applied it, so that the rules which they start see the whole transaction.
  */
-final class Participants {
+public final class Participants {
     /** A request that has waited this long may be of an attempt that has ended. Many such may be queued, so it asks at once. */
     private static final Duration LONG_WAIT = Duration.ofMillis(500);
 
@@ -51,7 +57,7 @@ final class Participants {
         /** The events that entities have yet to write, by the names of their reservations. */
         final Map<String, EntityVersion> unapplied = new LinkedHashMap<>();
 
-        final List<Message> held = new ArrayList<>();
+        final List<Message> deferred = new ArrayList<>();
 
         @Nullable
         Committing commit;
@@ -65,7 +71,7 @@ final class Participants {
         }
     }
 
-    Participants(ShardContext context, Outbox outbox) {
+    public Participants(ShardContext context, Outbox outbox) {
         this.context = context;
         this.outbox = outbox;
     }
@@ -75,7 +81,7 @@ final class Participants {
     }
 
     /** An entity that has written its change before the restart reports that again. */
-    void recover(List<FlowRow> rows, Instant now, Out out) {
+    public void recover(List<FlowRow> rows, Instant now, Out out) {
         for (var row : rows) {
             if (row instanceof Reservation reservation) {
                 add(reservation);
@@ -101,7 +107,7 @@ final class Participants {
         return share;
     }
 
-    void reserved(Reservation reservation, Instant now, Out out) {
+    public void reserved(Reservation reservation, Instant now, Out out) {
         var share = add(reservation);
         out.event(new ShardEvent.FlowMoved(reservation.name(), reservation));
         if (reservation.askedAt().plus(LONG_WAIT).isBefore(now)) {
@@ -111,7 +117,7 @@ final class Participants {
 
     // --- committing
 
-    void commit(TransactionSignal.Commit signal, Instant now, Out out) {
+    public void commit(TransactionSignal.Commit signal, Instant now, Out out) {
         var share = shares.get(signal.transaction());
         if (share == null) {
             post(
@@ -159,19 +165,19 @@ final class Participants {
     }
 
     /** Keeps a message that an entity has caused if its transaction has not been applied everywhere, and returns whether it did. */
-    boolean holdsBack(Message message) {
+    public boolean holdsBack(Message message) {
         var share = committed.isEmpty() || message.cause() == null ? null : committed.get(stepOf(message.cause()));
-        return share != null && share.held.add(message);
+        return share != null && share.deferred.add(message);
     }
 
-    void applied(Reservation reservation, Instant now, Out out) {
+    public void applied(Reservation reservation, Instant now, Out out) {
         var share = shares.get(reservation.transaction());
         if (share == null || share.unapplied.remove(reservation.name()) == null) {
             return;
         }
         applying--;
         // Otherwise the messages of the entity's next write could overtake those that are held back.
-        if (share.held.isEmpty()) {
+        if (share.deferred.isEmpty()) {
             unreserve(share, reservation, out);
         }
         reportIfApplied(share, now, out);
@@ -190,7 +196,7 @@ final class Participants {
     // --- ending
 
     /** A share that is being applied again after a restart gets another release for its next report. */
-    void release(String transaction, Out out) {
+    public void release(String transaction, Out out) {
         var share = shares.get(transaction);
         if (share != null && share.unapplied.isEmpty()) {
             end(share, out);
@@ -203,7 +209,7 @@ final class Participants {
         if (share.commit != null) {
             committed.remove(share.step);
             out.event(new ShardEvent.FlowMoved(share.commit.name(), null));
-            released.addAll(share.held);
+            released.addAll(share.deferred);
         }
     }
 
@@ -215,12 +221,12 @@ final class Participants {
 
     /** Returns a message that was held back and may now start its runs; null if there is none. */
     @Nullable
-    Message nextReleased() {
+    public Message nextReleased() {
         return released.poll();
     }
 
     /** Asks about reservations whose coordinator may have forgotten them, and repeats what an entity may have lost. */
-    void nudge(Instant now, Out out) {
+    public void nudge(Instant now, Out out) {
         for (var share : List.copyOf(shares.values())) {
             if (share.nudges > 0) {
                 remind(share, out);
@@ -253,12 +259,12 @@ final class Participants {
     }
 
     /** Whether an entity is about to write, so that its event can share the record of the decision. */
-    boolean isApplying() {
+    public boolean isApplying() {
         return applying > 0;
     }
 
     /** The number of reserved entities. */
-    int size() {
+    public int size() {
         return shares.values().stream()
                 .mapToInt(share -> share.reservations.size())
                 .sum();

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.entities;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -8,16 +8,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import kontor.kernel.flow.TransactionRow.Reservation;
 import kontor.kernel.model.NounModel;
-import org.jetbrains.annotations.ApiStatus;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.ShardCommand;
+import kontor.kernel.shard.ShardSnapshot;
 import org.jspecify.annotations.Nullable;
 
 /** The reservations of a shard as its entities see them, including those that are not durable yet. Safe for all threads. */
-@ApiStatus.Internal
 public final class ReservedEntities {
     private final Map<String, Reservation> reservations = new ConcurrentHashMap<>();
     private final Consumer<ShardCommand> mailbox;
 
-    ReservedEntities(Consumer<ShardCommand> mailbox) {
+    public ReservedEntities(Consumer<ShardCommand> mailbox) {
         this.mailbox = mailbox;
     }
 

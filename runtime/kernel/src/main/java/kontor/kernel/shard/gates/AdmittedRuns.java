@@ -1,15 +1,18 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.gates;
 
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.Set;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.core.DueWork;
+import kontor.kernel.shard.core.PendingReads;
 
 /**
- * The runs that have passed their gates, until they leave memory. While they are few they bypass the {@link Backlog}:
+ * The runs that have passed their gates, until they leave memory. While they are few they bypass the {@link DueWork}:
  * its window would be a lower limit than their rule's, and their permits would sit idle behind a flood.
  */
-final class AdmittedRuns {
+public final class AdmittedRuns {
     private static final int WINDOW = 64;
 
     private final PendingReads reads;
@@ -18,7 +21,7 @@ final class AdmittedRuns {
     private final Set<String> executing = new HashSet<>();
     private final Set<String> ending = new HashSet<>();
 
-    AdmittedRuns(PendingReads reads) {
+    public AdmittedRuns(PendingReads reads) {
         this.reads = reads;
     }
 

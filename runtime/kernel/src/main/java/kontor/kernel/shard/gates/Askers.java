@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.gates;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The runs that have given up their permits while they wait for the answer to a command. Each keeps its turn for as
  * long as it would have waited in memory. That time is not stored: it begins again after a crash.
  */
-final class Askers {
+public final class Askers {
     private final SequencedMap<String, Instant> turnsUntil = new LinkedHashMap<>();
 
     /** Whether a run of this rule may wait for a permit that only the end of another run frees. */

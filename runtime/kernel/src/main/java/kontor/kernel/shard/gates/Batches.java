@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.gates;
 
 import java.time.Instant;
 import java.util.HashMap;
@@ -17,7 +17,13 @@ import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.core.LoadedRun;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.PendingReads;
+import kontor.kernel.shard.core.RunWaiters;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * The runs of a batch. One, the leader, executes it. The others follow: they have no life of their own, and are put
  * into the leader's state. Their steps name each other, so a batch that has failed needs no memory.
  */
-final class Batches {
+public final class Batches {
     private final Outbox outbox;
     private final PendingReads reads;
     private final RunWaiters waiters;
@@ -34,7 +40,7 @@ final class Batches {
     /** The state that the members of an open batch were last told. After a crash they are told once more. */
     private final Map<String, RunState> told = new HashMap<>();
 
-    Batches(Outbox outbox, PendingReads reads, RunWaiters waiters, PassTable passes) {
+    public Batches(Outbox outbox, PendingReads reads, RunWaiters waiters, PassTable passes) {
         this.outbox = outbox;
         this.reads = reads;
         this.waiters = waiters;
@@ -42,14 +48,14 @@ final class Batches {
     }
 
     /** Whether a run only shows the state of another. */
-    static boolean follows(ActiveRun active) {
+    public static boolean follows(ActiveRun active) {
         return BatchSteps.leaderOf(active.steps()) != null;
     }
 
     // --- the leader
 
     /** Tells the members that their leader has left memory, or hands the batch on if it was cancelled. */
-    void left(LoadedRun loaded, Instant now, Out out) {
+    public void left(LoadedRun loaded, Instant now, Out out) {
         if (!BatchSteps.isInBatch(loaded.steps)) {
             return;
         }
@@ -65,7 +71,7 @@ final class Batches {
     }
 
     /** Hands on a batch that had ended, and whose leader is being dismissed. */
-    void dismissed(ActiveRun active, Instant now, Out out) {
+    public void dismissed(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         if (BatchSteps.isInBatch(active.steps())) {
             var step = BatchSteps.inherited(run, active.steps(), false, run.wasInterrupted());
@@ -74,7 +80,7 @@ final class Batches {
     }
 
     /** Tells the members, if the run has any, that it is in this state now. */
-    void tell(RunRecord run, List<StepRecord> steps, Instant now, Out out) {
+    public void tell(RunRecord run, List<StepRecord> steps, Instant now, Out out) {
         tell(run, steps, _ -> false, now, out);
     }
 
@@ -103,7 +109,7 @@ final class Batches {
                 members.stream().map(Member::run).toList().indexOf(run.id()));
     }
 
-    static List<Member> heirs(RunRecord run, List<StepRecord> steps) {
+    public static List<Member> heirs(RunRecord run, List<StepRecord> steps) {
         var members = BatchSteps.membersOf(steps);
         return members.subList(leader(run, members).generation() + 1, members.size());
     }
@@ -125,7 +131,7 @@ final class Batches {
     }
 
     /** Tells a member the state of its batch again, after an operation that it has relayed in vain. */
-    void tellAgain(ActiveRun active, Relay relay, boolean isLoaded, Instant now, Out out) {
+    public void tellAgain(ActiveRun active, Relay relay, boolean isLoaded, Instant now, Out out) {
         var run = active.run();
         // The member has set itself waiting. A batch that has completed has told it so before.
         told.remove(run.id());
@@ -138,7 +144,7 @@ final class Batches {
     // --- the members
 
     /** Passes an operation on a member to its leader, and returns the member's state. */
-    RunState relay(ActiveRun active, OperationRecord operation, Instant now, Out out) {
+    public RunState relay(ActiveRun active, OperationRecord operation, Instant now, Out out) {
         if (active.run().endedWithItsPerson()) {
             return active.run().state();
         }
@@ -151,7 +157,7 @@ final class Batches {
     }
 
     /** Puts a run that is not in memory into the state of its batch. */
-    void show(RunRecord run, Message message, Out out) {
+    public void show(RunRecord run, Message message, Out out) {
         reads.changed(run.id());
         out.event(new ShardEvent.Moved(run));
         waiters.moved(run, null, out);

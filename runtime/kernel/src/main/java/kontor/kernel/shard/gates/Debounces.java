@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.gates;
 
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -13,30 +13,33 @@ import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.ShardContext;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The superseded runs of a shard. Each waits for the end of the run in its place, and passes the news on to its own predecessor. */
-final class Debounces {
+public final class Debounces {
     private final ShardContext context;
     private final Outbox outbox;
     private final PassTable passes;
 
     /** The error of a run that is {@link Status#DROPPED}. */
-    static final Refused DROPPED = new Refused(
+    public static final Refused DROPPED = new Refused(
             Code.SUPERSEDED_IN_VAIN,
             "a newer message replaced it, and that run did not complete; look at the run that its result names");
 
     /** Runs that can pass the news on before they are read. Without this, a long chain would take a read for each link. */
     private final Deque<String> settled = new ArrayDeque<>();
 
-    Debounces(ShardContext context, Outbox outbox, PassTable passes) {
+    public Debounces(ShardContext context, Outbox outbox, PassTable passes) {
         this.context = context;
         this.outbox = outbox;
         this.passes = passes;
     }
 
-    void supersede(Supersede signal, Instant now, Out out) {
+    public void supersede(Supersede signal, Instant now, Out out) {
         var pass = passes.of(signal.run());
         if (pass != null && pass.status() == Status.QUEUED) {
             passes.save(pass.supersededBy(signal.by()).superseding(signal.supersedes()), out);
@@ -72,7 +75,7 @@ final class Debounces {
         outbox.signal(older.gate().shard(context.shards()), new Settle(older, fate, by, turn), now, out);
     }
 
-    void settle(Settle signal, Instant now, Out out) {
+    public void settle(Settle signal, Instant now, Out out) {
         if (signal.to().shard() != context.shard()) {
             outbox.signal(signal.to().shard(), signal, now, out);
             return;

@@ -1,23 +1,26 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.gates;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import kontor.kernel.flow.GateSignal.InBatch;
 import kontor.kernel.flow.Notice;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.core.PendingReads;
 import org.jspecify.annotations.Nullable;
 
 /** The signals that wait for their runs to be read, in the order of their arrival. */
-final class Notices {
+public final class Notices {
     private final Map<String, TreeMap<Long, Notice>> byRun = new HashMap<>();
     private final AdmittedRuns reads;
     private long numbers;
 
-    Notices(PendingReads pending) {
+    public Notices(PendingReads pending) {
         this.reads = new AdmittedRuns(pending);
     }
 
-    void add(InBatch signal, Out out) {
+    public void add(InBatch signal, Out out) {
         var notice = new Notice(numbers + 1, signal);
         recover(notice);
         out.event(new ShardEvent.FlowMoved(notice.name(), notice));
@@ -31,7 +34,7 @@ final class Notices {
 
     /** Removes and returns the oldest signal for a run that has been read; null if none waits. */
     @Nullable
-    InBatch take(String run, Out out) {
+    public InBatch take(String run, Out out) {
         var waiting = byRun.isEmpty() ? null : byRun.get(run);
         if (waiting == null) {
             return null;

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.gates;
 
 import java.time.Instant;
 import java.util.HashMap;
@@ -12,13 +12,17 @@ import kontor.kernel.flow.Gates;
 import kontor.kernel.flow.Pass;
 import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.flow.Stage;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.ShardContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The passes of a shard's runs, which take permits at gates and give them back. A pass, the run's state and the signal
  * to the gate always change in one record, so no crash can separate them.
  */
-final class PassTable {
+public final class PassTable {
     private final ShardContext context;
     private final Outbox outbox;
     private final Gates gates;
@@ -27,7 +31,7 @@ final class PassTable {
     private final Map<String, Pass> passes = new LinkedHashMap<>();
     private final Map<String, Long> queued = new HashMap<>();
 
-    PassTable(ShardContext context, Outbox outbox, Gates gates, AdmittedRuns admitted, Askers askers) {
+    public PassTable(ShardContext context, Outbox outbox, Gates gates, AdmittedRuns admitted, Askers askers) {
         this.context = context;
         this.outbox = outbox;
         this.gates = gates;
@@ -47,16 +51,16 @@ final class PassTable {
         return passes.isEmpty();
     }
 
-    List<Pass> all() {
+    public List<Pass> all() {
         return List.copyOf(passes.values());
     }
 
-    boolean has(String run) {
+    public boolean has(String run) {
         return !passes.isEmpty() && passes.containsKey(run);
     }
 
     @Nullable
-    Pass of(String run) {
+    public Pass of(String run) {
         return passes.isEmpty() ? null : passes.get(run);
     }
 
@@ -129,12 +133,12 @@ final class PassTable {
         return new GateSignal.Leave(pass.route().getFirst().gate(), run, false);
     }
 
-    void release(GateSignal.Leave turn, Instant now, Out out) {
+    public void release(GateSignal.Leave turn, Instant now, Out out) {
         outbox.signal(turn.gate().shard(context.shards()), turn, now, out);
     }
 
     /** Drops the pass of a member of a batch. Its gate has let it go when the batch closed. */
-    void discard(String run, Instant now, Out out) {
+    public void discard(String run, Instant now, Out out) {
         var pass = passes.get(run);
         if (pass != null) {
             drop(pass.holding(List.of(), Status.SUSPENDED), now, out);
@@ -163,7 +167,7 @@ final class PassTable {
     }
 
     /** Returns the shard as its gates see it. */
-    Gates.Host host(Instant now, Out out) {
+    public Gates.Host host(Instant now, Out out) {
         return new Gates.Host() {
             @Override
             public void store(String name, @Nullable FlowRow row) {
@@ -180,11 +184,11 @@ final class PassTable {
     // --- metrics
 
     /** How many of this shard's runs wait at a gate, by rule. */
-    Map<String, Long> queued() {
+    public Map<String, Long> queued() {
         return Map.copyOf(queued);
     }
 
-    FlowFigures figures() {
+    public FlowFigures figures() {
         var rules = queued.entrySet().stream()
                 .map(entry -> new FlowFigures.RuleCount(entry.getKey(), entry.getValue()))
                 .toList();

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.gates;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,10 +24,18 @@ import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.core.LoadedRun;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.PendingReads;
+import kontor.kernel.shard.core.ShardContext;
 import org.jspecify.annotations.Nullable;
 
 /** Flow control in a shard: takes its runs through their gates, and drives the gates that it owns. */
-final class Passes {
+public final class Passes {
     /** The maximum number of gate decisions after one command; the rest follow later commands. */
     private static final int MAX_DECISIONS = 2_000;
 
@@ -42,7 +50,7 @@ final class Passes {
     private final Notices notices;
     private @Nullable Instant timer;
 
-    Passes(
+    public Passes(
             ShardContext context,
             Outbox outbox,
             PendingReads reads,
@@ -66,7 +74,7 @@ final class Passes {
     // --- entering
 
     /** Whether a run that is about to execute has to pass gates. */
-    boolean controls(RunRecord run, @Nullable RuleModel rule) {
+    public boolean controls(RunRecord run, @Nullable RuleModel rule) {
         return rule != null && (rule.flow().hasGates() || isDraining(run, rule));
     }
 
@@ -76,7 +84,7 @@ final class Passes {
     }
 
     /** Whether a run may execute now. If not, it is queued, and is read again when it may. */
-    boolean admits(LoadedRun loaded, boolean isNew, boolean lacksMemory, Instant now, Out out) {
+    public boolean admits(LoadedRun loaded, boolean isNew, boolean lacksMemory, Instant now, Out out) {
         var pass = passes.of(loaded.run.id());
         var rule = context.model().rule(loaded.run.rule());
         var status = pass == null || lacksSharedPermits(pass, rule) ? Status.SUSPENDED : pass.status();
@@ -119,7 +127,7 @@ final class Passes {
     }
 
     /** Returns whether a job is about to cancel an admitted run. It then stays in the store, and others get its permits. */
-    boolean yieldsToCancellation(RunRecord run, Pass pass, Instant now, Out out) {
+    public boolean yieldsToCancellation(RunRecord run, Pass pass, Instant now, Out out) {
         boolean yields = context.pauses().setsAside(run);
         if (yields) {
             returnLimits(pass, now, out);
@@ -140,7 +148,7 @@ final class Passes {
     }
 
     /** Leaves an admitted run only its turn. Its route is then not current, so it passes its limits again before it executes. */
-    void returnLimits(Pass pass, Instant now, Out out) {
+    public void returnLimits(Pass pass, Instant now, Out out) {
         keepOnlyTurn(pass, Status.ADMITTED, now, out);
         admitted.remove(pass.run());
     }
@@ -152,7 +160,7 @@ final class Passes {
     }
 
     /** Takes the permits of shared limits from a run that a pause has stopped, and returns whether it had any. */
-    boolean givesWayWhilePaused(LoadedRun loaded, Instant now, Out out) {
+    public boolean givesWayWhilePaused(LoadedRun loaded, Instant now, Out out) {
         if (passes.of(loaded.run.id()) instanceof Pass pass
                 && sharesLimits(pass)
                 && context.pauses().isPaused(pass.rule())) {
@@ -202,7 +210,7 @@ final class Passes {
     }
 
     /** Lets a new run end with an error, without executing. */
-    void fail(RunRecord run, Outcome.Refused error, Out out) {
+    public void fail(RunRecord run, Outcome.Refused error, Out out) {
         var terms = new Pass.Terms("", 0, null, PreviousAttempt.NONE.wordAtGate(), false, false);
         passes.due(Pass.queued(run, List.of(), 0, terms).ending(error), out);
     }
@@ -210,14 +218,14 @@ final class Passes {
     // --- commands
 
     /** Tells the run that waits for the answer of a queued run: it may hold the very permit that this one needs. */
-    void queued(LoadedRun loaded, Instant now, Out out) {
+    public void queued(LoadedRun loaded, Instant now, Out out) {
         var rule = loaded.message.replyTo() == null ? null : context.model().rule(loaded.run.rule());
         if (rule != null && rule.answers() && Askers.needsPermits(rule)) {
             tellAsker(loaded, now, out);
         }
     }
 
-    void tellAsker(LoadedRun loaded, Instant now, Out out) {
+    public void tellAsker(LoadedRun loaded, Instant now, Out out) {
         var asker = loaded.message.replyTo();
         if (asker != null) {
             outbox.signal(asker.shard(), new GateSignal.Yield(asker.run(), asker.step()), now, out);
@@ -229,7 +237,7 @@ final class Passes {
      * Tells the parent of a branch that the branch waits. Branches pass no gates: they work under the permits of their
      * parent, and a branch may wait for the very run that these keep out.
      */
-    void tellParent(LoadedRun loaded, Instant now, Out out) {
+    public void tellParent(LoadedRun loaded, Instant now, Out out) {
         var rule = EachPage.isBranch(loaded.message) ? context.model().ruleOf(loaded.run) : null;
         if (rule != null && rule.flow().hasGates()) {
             var page = Objects.requireNonNull(EachPage.in(loaded.message));
@@ -238,14 +246,14 @@ final class Passes {
     }
 
     /** Releases the permits of a run that waits for its branches. */
-    void waitsForBranches(Pass pass, Instant now, Out out) {
+    public void waitsForBranches(Pass pass, Instant now, Out out) {
         if (pass.status() == Status.EXECUTING) {
             rest(pass, Status.SUSPENDED, now, out);
         }
     }
 
     /** Takes the permits of shared limits from a run whose branches a pause holds. It keeps its turn. */
-    void waitsForPausedBranches(Pass pass, Instant now, Out out) {
+    public void waitsForPausedBranches(Pass pass, Instant now, Out out) {
         if (pass.status() == Status.EXECUTING
                 && context.pauses().isPaused(pass.rule())
                 && sharesLimits(pass)
@@ -268,7 +276,7 @@ final class Passes {
     }
 
     /** Whether a run has to give up its permits while it waits for an answer. If so, it keeps its turn for a while. */
-    boolean makesWay(Pass pass, Instant now) {
+    public boolean makesWay(Pass pass, Instant now) {
         var isInTheWay = Askers.isInTheWay(pass, context.model());
         if (isInTheWay) {
             askers.add(pass.run(), now);
@@ -283,7 +291,7 @@ final class Passes {
      *
      * @param resting its status, unless it has ended
      */
-    void left(RunRecord run, Status resting, Instant now, Out out) {
+    public void left(RunRecord run, Status resting, Instant now, Out out) {
         var pass = passes.of(run.id());
         if (pass == null) {
             return;
@@ -332,7 +340,7 @@ final class Passes {
 
     // --- signals
 
-    void admit(GateSignal.Admit admit, Instant now, Out out) {
+    public void admit(GateSignal.Admit admit, Instant now, Out out) {
         var pass = passes.queuedPass(admit.run());
         if (pass != null && !admit.batch().isEmpty()) {
             out.event(new ShardEvent.Stepped(pass.run(), List.of(BatchSteps.members(admit.batch(), now))));
@@ -350,7 +358,7 @@ final class Passes {
     }
 
     /** Ends a queued run whose message another run has taken over. */
-    void absorb(GateSignal.Absorb absorb, Out out) {
+    public void absorb(GateSignal.Absorb absorb, Out out) {
         var pass = passes.queuedPass(absorb.run());
         if (pass != null) {
             var result = absorb.batched() ? MergedRun.batchedInto(absorb.by()) : MergedRun.supersededBy(absorb.by());
@@ -358,7 +366,7 @@ final class Passes {
         }
     }
 
-    void requeue(String run, Instant now, Out out) {
+    public void requeue(String run, Instant now, Out out) {
         var pass = passes.queuedPass(run);
         if (pass != null) {
             passes.next(pass, now, out);
@@ -367,7 +375,7 @@ final class Passes {
 
     // --- the shard's life
 
-    void recover(List<FlowRow> rows, Instant now, Out out) {
+    public void recover(List<FlowRow> rows, Instant now, Out out) {
         for (var row : rows) {
             switch (row) {
                 case GateEntry entry -> gates.recover(entry);
@@ -387,7 +395,7 @@ final class Passes {
     }
 
     /** Applies changed rules: a suspended or retrying run releases a turn that it may no longer keep. */
-    void review(Instant now, Out out) {
+    public void review(Instant now, Out out) {
         gates.review();
         passes.all().forEach(pass -> review(pass, now, out));
     }
@@ -399,12 +407,12 @@ final class Passes {
         }
     }
 
-    void timerFired() {
+    public void timerFired() {
         timer = null;
     }
 
     /** After each command: the gates decide, and admitted runs are read. */
-    void proceed(Instant now, Out out) {
+    public void proceed(Instant now, Out out) {
         notices.read(out);
         if (gates.isEmpty() && passes.isEmpty()) {
             return;
@@ -428,7 +436,7 @@ final class Passes {
         }
     }
 
-    boolean needsNudge() {
+    public boolean needsNudge() {
         return gates.isBusy();
     }
 }

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.lifecycle;
 
 import java.time.Instant;
 import java.util.List;
@@ -14,12 +14,29 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.WaitKey;
+import kontor.kernel.shard.EachState;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardCommand;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.children.EachSteps;
+import kontor.kernel.shard.children.PageVisits;
+import kontor.kernel.shard.core.LoadedRun;
+import kontor.kernel.shard.core.Moment;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.PendingReads;
+import kontor.kernel.shard.core.ShardContext;
+import kontor.kernel.shard.core.Transition;
+import kontor.kernel.shard.entities.Coordinator;
+import kontor.kernel.shard.gates.PassTable;
+import kontor.kernel.shard.gates.Passes;
+import kontor.kernel.shard.scheduling.Runs;
 import kontor.kernel.where.WaitAddress;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the reports of the runs that execute, and the answers for which they wait. */
-final class Attempts {
+public final class Attempts {
     private final ShardContext context;
     private final Outbox outbox;
     private final PendingReads reads;
@@ -31,7 +48,7 @@ final class Attempts {
     private final Coordinator coordinator;
     private final PageVisits visits;
 
-    Attempts(
+    public Attempts(
             ShardContext context,
             Outbox outbox,
             PendingReads reads,
@@ -90,14 +107,14 @@ final class Attempts {
     }
 
     /** The outcome of the step and the decision to commit are in one record. */
-    void transact(ShardCommand.Transact command, Instant now, Out out) {
+    public void transact(ShardCommand.Transact command, Instant now, Out out) {
         if (current(command.run(), command.token()) != null) {
             coordinator.handle(command.run(), command.move(), now, out);
         }
         save(command.run(), command.token(), command.progress(), now, out);
     }
 
-    void record(String run, long token, Progress progress, Instant now, Out out) {
+    public void record(String run, long token, Progress progress, Instant now, Out out) {
         // An attempt that begins again after a deployment may take another step than the transaction that it was
         // preparing.
         if (current(run, token) != null) {
@@ -125,7 +142,7 @@ final class Attempts {
         }
     }
 
-    void suspend(String run, long token, Progress progress, Suspension reason, Instant now, Out out) {
+    public void suspend(String run, long token, Progress progress, Suspension reason, Instant now, Out out) {
         var loaded = current(run, token);
         if (loaded == null) {
             return;
@@ -197,7 +214,7 @@ final class Attempts {
         }
     }
 
-    void finish(String run, long token, Progress progress, End end, Instant now, Out out) {
+    public void finish(String run, long token, Progress progress, End end, Instant now, Out out) {
         var loaded = current(run, token);
         if (loaded == null) {
             return;
@@ -215,7 +232,7 @@ final class Attempts {
         completion.ended(loaded, end, Moment.of(now), out);
     }
 
-    void cancelled(String run, long token, Progress progress, Instant now, Out out) {
+    public void cancelled(String run, long token, Progress progress, Instant now, Out out) {
         var loaded = current(run, token);
         if (loaded != null) {
             saveProgress(loaded, progress, now, out);
@@ -225,7 +242,7 @@ final class Attempts {
 
     // --- answers
 
-    void replied(String run, int step, Outcome outcome, Instant now, Out out) {
+    public void replied(String run, int step, Outcome outcome, Instant now, Out out) {
         reads.changed(run);
         out.event(new ShardEvent.Answered(run, step, outcome, now));
         var loaded = runs.find(run);
@@ -237,7 +254,7 @@ final class Attempts {
         }
     }
 
-    void matched(String run, int wait, Message message, Instant now, Out out) {
+    public void matched(String run, int wait, Message message, Instant now, Out out) {
         var key = WaitKey.of(wait);
         out.event(new ShardEvent.Answered(run, key.step(), new Done(key.outcome(message)), now));
         Runs.endWaits(run, key, out);
@@ -245,7 +262,7 @@ final class Attempts {
     }
 
     /** Takes the thread and the permits from a run that waits for a queued one, which may need these permits. */
-    void giveWay(String run, int step, Instant now, Out out) {
+    public void giveWay(String run, int step, Instant now, Out out) {
         var pass = table.of(run);
         if (pass != null && each.hasBranches(run, step)) {
             passes.waitsForBranches(pass, now, out);

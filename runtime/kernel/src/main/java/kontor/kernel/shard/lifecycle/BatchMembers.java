@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.lifecycle;
 
 import java.time.Instant;
 import java.util.List;
@@ -14,12 +14,22 @@ import kontor.kernel.personal.Erasure;
 import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.core.Moment;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.ShardContext;
+import kontor.kernel.shard.core.Transition;
+import kontor.kernel.shard.gates.Batches;
+import kontor.kernel.shard.gates.Notices;
+import kontor.kernel.shard.gates.PassTable;
+import kontor.kernel.shard.scheduling.Runs;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the signals of a batch to one of its runs, once that has been read: it follows its leader, or becomes the leader. */
-final class BatchMembers {
+public final class BatchMembers {
     private final ShardContext context;
     private final Outbox outbox;
     private final PassTable passes;
@@ -29,9 +39,9 @@ final class BatchMembers {
     private final SuspendedRuns suspended;
     private final Operations operations;
     private final UnusedBranches unused;
-    private final HeldRuns held;
+    private final JointUndoRuns jointUndo;
 
-    BatchMembers(
+    public BatchMembers(
             ShardContext context,
             Outbox outbox,
             PassTable passes,
@@ -41,8 +51,8 @@ final class BatchMembers {
             SuspendedRuns suspended,
             Operations operations,
             UnusedBranches unused,
-            HeldRuns held) {
-        this.held = held;
+            JointUndoRuns jointUndo) {
+        this.jointUndo = jointUndo;
         this.unused = unused;
         this.context = context;
         this.outbox = outbox;
@@ -55,12 +65,12 @@ final class BatchMembers {
     }
 
     /** Handles the oldest signal for a run that has been read. Returns whether that has changed the run. */
-    boolean loaded(String run, @Nullable ActiveRun read, Instant now, Out out) {
+    public boolean loaded(String run, @Nullable ActiveRun read, Instant now, Out out) {
         return switch (notices.take(run, out)) {
             case null -> false;
             case Follow follow -> read != null && follow(read, follow, now, out);
             case Inherit inherit -> inherit(read, inherit, now, out);
-            case GateSignal.Held child -> held.asked(read, child, Moment.of(now), out);
+            case GateSignal.AwaitsParent child -> jointUndo.asked(read, child, Moment.of(now), out);
             case Relay relay when UnusedBranches.concerns(relay) -> unused.loaded(read, relay, Moment.of(now), out);
             case Relay relay -> relayed(read, relay, now, out);
         };

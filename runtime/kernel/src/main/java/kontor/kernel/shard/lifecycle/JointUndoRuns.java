@@ -1,7 +1,7 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.lifecycle;
 
 import java.util.List;
-import kontor.kernel.flow.GateSignal.Held;
+import kontor.kernel.flow.GateSignal.AwaitsParent;
 import kontor.kernel.flow.GateSignal.Relay;
 import kontor.kernel.flow.GateSignal.Visit.Compensation;
 import kontor.kernel.message.RowFailure;
@@ -15,12 +15,21 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Undo;
-import kontor.kernel.shard.PageVisits.OpenVisit;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.children.PageVisits;
+import kontor.kernel.shard.children.PageVisits.OpenVisit;
+import kontor.kernel.shard.core.LoadedRun;
+import kontor.kernel.shard.core.Moment;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.ShardContext;
+import kontor.kernel.shard.core.Transition;
+import kontor.kernel.shard.scheduling.Runs;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a parent's outcome to one of the branches or rows that are compensated together with it, once that has been read. */
-final class HeldRuns {
+public final class JointUndoRuns {
     private final ShardContext context;
     private final Outbox outbox;
     private final PageVisits visits;
@@ -28,7 +37,7 @@ final class HeldRuns {
     private final RunCompletion completion;
     private final SuspendedRuns suspended;
 
-    HeldRuns(
+    public JointUndoRuns(
             ShardContext context,
             Outbox outbox,
             PageVisits visits,
@@ -44,7 +53,7 @@ final class HeldRuns {
     }
 
     /** Serves the visits that wait for a run that has been read. Returns whether that has changed the run. */
-    boolean loaded(String run, @Nullable ActiveRun read, Moment now, Out out) {
+    public boolean loaded(String run, @Nullable ActiveRun read, Moment now, Out out) {
         for (var visit : visits.of(run)) {
             var undo = visit.visit.undo();
             boolean changed;
@@ -132,16 +141,21 @@ final class HeldRuns {
     }
 
     /** Answers a child that no visit may reach, or takes that answer. Returns whether that has changed the run that was read. */
-    boolean asked(@Nullable ActiveRun read, Held held, Moment now, Out out) {
-        var child = held.child();
-        if (held.run().equals(child)) {
+    boolean asked(@Nullable ActiveRun read, AwaitsParent question, Moment now, Out out) {
+        var child = question.child();
+        if (question.run().equals(child)) {
             return complete(read, now, out);
         }
-        if (read != null && held.retried() && hasCompensated(read, held.step())) {
-            var undo = new OperationRecord(Operation.UNDO, Branches.stopper(held.run()), now.date());
-            outbox.signal(held.shard(), new Relay(child, List.of(), undo, child, held.shard()), now.clock(), out);
+        if (read != null && question.retried() && hasCompensated(read, question.step())) {
+            var undo = new OperationRecord(Operation.UNDO, Branches.stopper(question.run()), now.date());
+            outbox.signal(
+                    question.shard(), new Relay(child, List.of(), undo, child, question.shard()), now.clock(), out);
         } else if (read == null || isOver(read.run(), now)) {
-            outbox.signal(held.shard(), new Held(child, child, held.shard(), held.step(), false), now.clock(), out);
+            outbox.signal(
+                    question.shard(),
+                    new AwaitsParent(child, child, question.shard(), question.step(), false),
+                    now.clock(),
+                    out);
         }
         return false;
     }

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.lifecycle;
 
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -17,8 +17,20 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
+import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.RunLifecycle;
 import kontor.kernel.shard.RunLifecycle.Input;
+import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.core.LoadedRun;
+import kontor.kernel.shard.core.Moment;
+import kontor.kernel.shard.core.PendingReads;
+import kontor.kernel.shard.core.ShardContext;
+import kontor.kernel.shard.core.Transition;
+import kontor.kernel.shard.gates.Batches;
+import kontor.kernel.shard.scheduling.Runs;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * The manual operations on runs: retry, move to the newest code, wake, cancel. Each operation is part of the run's
  * record before it is answered.
  */
-final class Operations {
+public final class Operations {
     private final ShardContext context;
     private final PendingReads reads;
     private final Batches batches;
@@ -39,7 +51,7 @@ final class Operations {
     /** An operation that waits for its run to be read. */
     private record PendingOperation(OperationRecord operation, Object waiter) {}
 
-    Operations(
+    public Operations(
             ShardContext context,
             PendingReads reads,
             Batches batches,
@@ -55,7 +67,7 @@ final class Operations {
     }
 
     /** Applies an operation: at once if the run is in memory, otherwise when it has been read. */
-    void operate(String run, OperationRecord operation, Object waiter, Instant now, Out out) {
+    public void operate(String run, OperationRecord operation, Object waiter, Instant now, Out out) {
         pending.computeIfAbsent(run, _ -> new ArrayDeque<>()).add(new PendingOperation(operation, waiter));
         if (!applyIfLoaded(run, now, out)) {
             reads.request(run, out);
@@ -63,7 +75,7 @@ final class Operations {
     }
 
     /** Applies the next operation if the run is in memory, and returns whether it is. Every read of a busy run would be stale. */
-    boolean applyIfLoaded(String run, Instant now, Out out) {
+    public boolean applyIfLoaded(String run, Instant now, Out out) {
         var loaded = runs.find(run);
         if (loaded != null) {
             loaded(new ActiveRun(loaded.run, loaded.message, loaded.steps), now, out);
@@ -72,12 +84,12 @@ final class Operations {
     }
 
     /** Whether an operation waits for its run to be read. */
-    boolean anyPending() {
+    public boolean anyPending() {
         return !pending.isEmpty();
     }
 
     /** Refuses the operations that wait for a run to be read. */
-    void refuse(String run, KontorException reason, Out out) {
+    public void refuse(String run, KontorException reason, Out out) {
         var waiting = pending.remove(run);
         if (waiting != null) {
             waiting.forEach(next -> out.effect(Effect.Operated.refusal(next.waiter(), reason)));
@@ -85,7 +97,7 @@ final class Operations {
     }
 
     /** Applies the next operation that waited for this read. Returns whether that changed anything. */
-    boolean loaded(ActiveRun active, Instant now, Out out) {
+    public boolean loaded(ActiveRun active, Instant now, Out out) {
         var run = active.run().id();
         var waiting = pending.get(run);
         if (waiting == null) {
@@ -101,7 +113,7 @@ final class Operations {
     }
 
     /** Reads a run again for the operations that wait for it, because something else has changed it. */
-    void readAgain(String run, Instant now, Out out) {
+    public void readAgain(String run, Instant now, Out out) {
         if (pending.containsKey(run) && !applyIfLoaded(run, now, out)) {
             reads.request(run, out);
         }

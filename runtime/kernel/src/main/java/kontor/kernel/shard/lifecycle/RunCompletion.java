@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
@@ -26,19 +26,39 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Undo;
+import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.children.OpenPages;
+import kontor.kernel.shard.children.PageVisits;
+import kontor.kernel.shard.children.RowFailures;
+import kontor.kernel.shard.core.AwaitedTask;
+import kontor.kernel.shard.core.LoadedRun;
+import kontor.kernel.shard.core.Moment;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.PendingReads;
+import kontor.kernel.shard.core.ShardContext;
+import kontor.kernel.shard.core.Transition;
+import kontor.kernel.shard.gates.Batches;
+import kontor.kernel.shard.messages.Listener;
+import kontor.kernel.shard.messages.Ticks;
+import kontor.kernel.shard.messages.Undelivered;
+import kontor.kernel.shard.scheduling.Runs;
+import kontor.kernel.shard.scheduling.WaitingRows;
 import kontor.sdk.Retry;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what follows an attempt: completion, a retry, or failure, which runs the compensations first. Ends and cancels runs. */
-final class RunCompletion {
+public final class RunCompletion {
     /** The longest pause of a run that keeps its turn: other runs wait for it, and that order must survive a crash. */
-    static final Duration MAX_IN_ORDER_PAUSE = Duration.ofMinutes(30);
+    public static final Duration MAX_IN_ORDER_PAUSE = Duration.ofMinutes(30);
 
     private static final Duration UNREACHABLE_PAUSE = Duration.ofSeconds(1);
 
-    private static final Refused HELD = new Refused(
+    private static final Refused AWAITS_PARENT = new Refused(
             Code.AWAITS_PARENT,
             "its work is done; it completes when its parent ends, or is compensated together with it");
 
@@ -52,7 +72,7 @@ final class RunCompletion {
     private final Ticks ticks;
     private final PageVisits visits;
 
-    RunCompletion(
+    public RunCompletion(
             ShardContext context,
             Outbox outbox,
             PendingReads reads,
@@ -225,7 +245,7 @@ final class RunCompletion {
 
     /** Keeps a child open that its parent may still compensate, so that the store retains its steps and its release. */
     private void hold(LoadedRun loaded, JsonNode value, Moment now, Out out) {
-        loaded.run = loaded.run.with(RunState.RUNNING, null, null, HELD, value);
+        loaded.run = loaded.run.with(RunState.RUNNING, null, null, AWAITS_PARENT, value);
         runs.suspendAs(loaded, Transition.AWAIT_PARENT, now.date().plus(Retention.FAILED), out);
         // For its gates and its page, it has completed.
         loaded.run = loaded.run.ended(RunState.COMPLETED, now.date(), null, value);
@@ -244,8 +264,9 @@ final class RunCompletion {
 
     private void askParent(LoadedRun loaded, boolean retried, Moment now, Out out) {
         var page = Objects.requireNonNull(EachPage.in(loaded.message));
-        var held = new GateSignal.Held(page.parent(), loaded.run.id(), context.shard(), page.step(), retried);
-        outbox.signal(page.shard(), held, now.clock(), out);
+        var question =
+                new GateSignal.AwaitsParent(page.parent(), loaded.run.id(), context.shard(), page.step(), retried);
+        outbox.signal(page.shard(), question, now.clock(), out);
     }
 
     private JsonNode withoutSecrets(Message message, @Nullable RuleModel rule, JsonNode value) {
@@ -367,7 +388,7 @@ final class RunCompletion {
     }
 
     /** Cancels the runs of a page that have not ended. A run that is not in memory is cancelled when it is read. */
-    void cancelPage(Envelope.PageCancelled cancelled, Moment now, Out out) {
+    public void cancelPage(Envelope.PageCancelled cancelled, Moment now, Out out) {
         var operation =
                 new OperationRecord(cancelled.undo() ? Operation.UNDO : Operation.CANCEL, cancelled.by(), now.date());
         for (var run : pages.runs(cancelled)) {

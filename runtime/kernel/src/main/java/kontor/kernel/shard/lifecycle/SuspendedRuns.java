@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.lifecycle;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -22,11 +22,27 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.Undo;
 import kontor.kernel.run.WaitKey;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.ListedRun;
+import kontor.kernel.shard.children.EachSteps;
+import kontor.kernel.shard.core.LoadedRun;
+import kontor.kernel.shard.core.Moment;
+import kontor.kernel.shard.core.PendingReads;
+import kontor.kernel.shard.core.ShardContext;
+import kontor.kernel.shard.core.Transition;
+import kontor.kernel.shard.gates.Batches;
+import kontor.kernel.shard.gates.Debounces;
+import kontor.kernel.shard.gates.PassTable;
+import kontor.kernel.shard.gates.Passes;
+import kontor.kernel.shard.scheduling.Dispatcher;
+import kontor.kernel.shard.scheduling.Runs;
+import kontor.kernel.shard.scheduling.TurnOrder;
 
 /** The runs that are only in the store. They resume after a crash, when their time has come, or when an answer arrives. */
-final class SuspendedRuns {
+public final class SuspendedRuns {
     /** A timer that the store does not have must stay within the horizon of those in memory. */
     private static final Duration LONGEST_TIMER = Duration.ofSeconds(30);
 
@@ -42,7 +58,7 @@ final class SuspendedRuns {
     private final RunCompletion completion;
     private final UnusedBranches unused;
 
-    SuspendedRuns(
+    public SuspendedRuns(
             ShardContext context,
             PendingReads reads,
             PassTable table,
@@ -68,7 +84,7 @@ final class SuspendedRuns {
     }
 
     /** Recovers a run after a crash. */
-    void recover(ActiveRun active, Instant now, Out out) {
+    public void recover(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         if (run.isCancelling() && !finishesItsStep(active)) {
             cancel(active, Moment.of(now), out);
@@ -88,7 +104,7 @@ final class SuspendedRuns {
     }
 
     /** Recovers a run without reading it. */
-    void recover(ListedRun run, Out out) {
+    public void recover(ListedRun run, Out out) {
         order.restore(run, context.model().rule(run.rule()));
         // The run of a paused rule may have permits that others need, or a turn that it could give to a retry.
         if (run.isCancelling()
@@ -154,7 +170,7 @@ final class SuspendedRuns {
     // --- waking
 
     // Resumes a run whose time has come, or whose answer has arrived.
-    void wake(ActiveRun active, Instant now, Out out) {
+    public void wake(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         if (runs.isLoaded(run.id())) {
             return;

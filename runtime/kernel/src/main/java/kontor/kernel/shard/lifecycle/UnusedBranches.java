@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.lifecycle;
 
 import java.util.List;
 import kontor.kernel.flow.GateSignal.Relay;
@@ -14,7 +14,14 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
+import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.Out;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.core.LoadedRun;
+import kontor.kernel.shard.core.Moment;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.ShardContext;
+import kontor.kernel.shard.gates.Notices;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,13 +29,13 @@ import org.jspecify.annotations.Nullable;
  * first, so the request waits as a durable {@link Relay} of a cancellation, whose {@code asker} is the branch. A batch relays no
  * cancellations, and a node of an earlier release ignores this one.
  */
-final class UnusedBranches {
+public final class UnusedBranches {
     private final ShardContext context;
     private final Outbox outbox;
     private final Notices notices;
     private final RunCompletion completion;
 
-    UnusedBranches(ShardContext context, Outbox outbox, Notices notices, RunCompletion completion) {
+    public UnusedBranches(ShardContext context, Outbox outbox, Notices notices, RunCompletion completion) {
         this.context = context;
         this.outbox = outbox;
         this.notices = notices;
@@ -40,7 +47,7 @@ final class UnusedBranches {
     }
 
     /** Takes the report of a branch that has ended after its parent stopped waiting. */
-    void late(Envelope.PageDone done, Moment now, Out out) {
+    public void late(Envelope.PageDone done, Moment now, Out out) {
         var branch = done.branch();
         if (branch != null && branch.undos()) {
             var stop = new OperationRecord(Operation.CANCEL, Branches.stopper(done.run()), now.date());

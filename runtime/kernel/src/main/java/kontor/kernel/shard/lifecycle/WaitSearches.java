@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.lifecycle;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,9 +18,12 @@ import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.WaitKey;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.RunLifecycle;
+import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardCommand.Matched;
+import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.where.Wanted;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * Until all searches of a step have succeeded, it holds back the step's matches and the read that would time it out. Then
  * the earliest message that came in time wins. Nothing is stored, because a shard that starts searches for all its waits again.
  */
-@ApiStatus.Internal
 public final class WaitSearches {
     private static final Comparator<Matched> EARLIEST =
             Comparator.comparing((Matched match) -> match.message().accepted()).thenComparingInt(Matched::step);

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.log;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -7,25 +7,30 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kontor.kernel.Limits;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardCommand;
+import kontor.kernel.shard.ShardDriver;
+import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /** The decisions that one shard has in the {@link JointLog}, with the effects that wait for them. Only its {@link ShardDriver} uses it. */
-final class JoinedDecisions {
+public final class JoinedDecisions {
     private final int shard;
     private final JointLog log;
     private final JointLog.Member member;
     private final Deque<Joined> waiting = new ArrayDeque<>();
 
     /** By destination, the last envelope that waits for the disk. Its receiver would drop one that overtook it. */
-    private final Map<Integer, Effect.Post> heldPosts = new HashMap<>();
+    private final Map<Integer, Effect.Post> waitingPosts = new HashMap<>();
 
     private long bytes;
 
     /** Decisions and their part of a record, which are durable with a group. */
-    record Joined(ShardRecord segment, Out decisions, long group) {}
+    public record Joined(ShardRecord segment, Out decisions, long group) {}
 
-    JoinedDecisions(int shard, JointLog.Member member) {
+    public JoinedDecisions(int shard, JointLog.Member member) {
         this.shard = shard;
         this.member = member;
         this.log = member.log();
@@ -36,7 +41,7 @@ final class JoinedDecisions {
             return null;
         }
         return switch (effect) {
-            case Effect.Post post when !heldPosts.containsKey(post.to()) -> log.member(post.to());
+            case Effect.Post post when !waitingPosts.containsKey(post.to()) -> log.member(post.to());
             case Effect.Synced(LogTail.Waiter waiter) -> memberOf(waiter.neighbour());
             default -> null;
         };
@@ -48,25 +53,25 @@ final class JoinedDecisions {
     }
 
     /** Whether the shard neither has decisions in the log nor depends on any, so that it may write alone. */
-    boolean isClear() {
+    public boolean isClear() {
         return waiting.isEmpty() && member.isDurable(member.last());
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return waiting.isEmpty();
     }
 
-    boolean isLost() {
+    public boolean isLost() {
         return member.isLost();
     }
 
     @Nullable
-    KontorException full() {
+    public KontorException full() {
         return isClear() ? null : log.full();
     }
 
     /** Whether the next decisions are to go into the log. */
-    boolean wants(Out decided, boolean isTransacting) {
+    public boolean wants(Out decided, boolean isTransacting) {
         if (bytes >= Limits.RECORD) {
             return false;
         }
@@ -78,7 +83,7 @@ final class JoinedDecisions {
     }
 
     /** Appends decisions, and returns the sequence of their record. */
-    long append(ShardRecord next, Out decisions, boolean isWriting) {
+    public long append(ShardRecord next, Out decisions, boolean isWriting) {
         var segment = log.append(member, next, isWriting);
         waiting.add(new Joined(segment, decisions, member.last()));
         bytes += segment.eventBytes();
@@ -86,7 +91,7 @@ final class JoinedDecisions {
     }
 
     /** Carries out and removes those effects of appended decisions that need not wait. */
-    void tellEarly(Out decisions) {
+    public void tellEarly(Out decisions) {
         decisions.removeEffects(effect -> {
             var receiver = earlyReceiver(effect);
             if (receiver == null || !log.link(member, receiver)) {
@@ -103,28 +108,28 @@ final class JoinedDecisions {
     }
 
     /** Notes that an effect waits for the disk. */
-    void hold(Effect effect) {
+    public void hold(Effect effect) {
         if (effect instanceof Effect.Post post) {
-            heldPosts.put(post.to(), post);
+            waitingPosts.put(post.to(), post);
         }
     }
 
-    void released(Effect.Post post) {
-        heldPosts.remove(post.to(), post);
+    public void released(Effect.Post post) {
+        waitingPosts.remove(post.to(), post);
     }
 
-    void lacksRoom(KontorException refusal) {
+    public void lacksRoom(KontorException refusal) {
         log.lacksRoom(member, refusal);
     }
 
-    void wroteAlone() {
+    public void wroteAlone() {
         if (!waiting.isEmpty()) {
             log.wroteAlone(member);
         }
     }
 
     /** Removes and returns the decisions that have become durable. */
-    List<Joined> takeDurable() {
+    public List<Joined> takeDurable() {
         var durable = new ArrayList<Joined>(0);
         while (!waiting.isEmpty() && member.isDurable(waiting.element().group())) {
             bytes -= waiting.element().segment().eventBytes();

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.log;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,8 +15,9 @@ import java.util.function.Consumer;
 import kontor.kernel.Limits;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store;
+import kontor.kernel.shard.ShardCommand;
+import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * each other. It writes one group of decisions at a time, atomically, so the store always has a prefix of that order. If a group is lost, so is
  * each shard that has decisions in it or has heard of them. Safe for all threads. docs/internals/transactions.md has the reasons.
  */
-@ApiStatus.Internal
 public final class JointLog {
     private final Host host;
     private final Map<Integer, Member> members = new ConcurrentHashMap<>();
@@ -77,8 +77,8 @@ public final class JointLog {
     }
 
     /** An incarnation of a shard. */
-    final class Member {
-        final LogTail tail;
+    public final class Member {
+        public final LogTail tail;
         final Consumer<ShardCommand> mailbox;
         private final Runnable changed;
 
@@ -92,14 +92,14 @@ public final class JointLog {
         private boolean recordHasMessages;
 
         /** {@code changed} is told, on any thread, that a group of this member has ended or lacks room. */
-        Member(int shard, LogTail tail, Consumer<ShardCommand> mailbox, Runnable changed) {
+        public Member(int shard, LogTail tail, Consumer<ShardCommand> mailbox, Runnable changed) {
             this.tail = tail;
             this.mailbox = mailbox;
             this.changed = changed;
             members.put(shard, this);
         }
 
-        JointLog log() {
+        public JointLog log() {
             return JointLog.this;
         }
 
@@ -107,7 +107,7 @@ public final class JointLog {
             return last;
         }
 
-        boolean isLost() {
+        public boolean isLost() {
             return isLost;
         }
 
@@ -117,7 +117,7 @@ public final class JointLog {
         }
 
         /** Whether it has heard of decisions that are not durable. */
-        boolean isDependent() {
+        public boolean isDependent() {
             return !isDurable(heardOf);
         }
 
@@ -129,13 +129,13 @@ public final class JointLog {
 
     /** Returns the last incarnation of a shard on this node, which may have ended. */
     @Nullable
-    Member member(int shard) {
+    public Member member(int shard) {
         return members.get(shard);
     }
 
     /** Returns the refusal of the last write if the store had no room for it. */
     @Nullable
-    KontorException full() {
+    public KontorException full() {
         return full;
     }
 
@@ -152,7 +152,7 @@ public final class JointLog {
      *
      * @param isWriting whether a record that the member writes alone is under way; it then reports {@link #wroteAlone}
      */
-    synchronized ShardRecord append(Member member, ShardRecord next, boolean isWriting) {
+    public synchronized ShardRecord append(Member member, ShardRecord next, boolean isWriting) {
         if (member.isLost || (next.events().isEmpty() && !isWriting)) {
             return next;
         }
@@ -195,7 +195,7 @@ public final class JointLog {
     }
 
     /** Makes a member depend on all that another has appended or heard of. Returns false if it must wait for the disk instead. */
-    synchronized boolean link(Member from, Member to) {
+    public synchronized boolean link(Member from, Member to) {
         if (!from.mayTell(to)) {
             return false;
         }
@@ -209,7 +209,7 @@ public final class JointLog {
     }
 
     /** Notes that the record which a member has written alone is durable. */
-    synchronized void wroteAlone(Member member) {
+    public synchronized void wroteAlone(Member member) {
         for (var group : groups) {
             if (group.awaited.remove(member)) {
                 full = null;
@@ -219,14 +219,14 @@ public final class JointLog {
     }
 
     /** Notes that the store has no room for that record. The member tries it again. */
-    synchronized void lacksRoom(Member member, KontorException refusal) {
+    public synchronized void lacksRoom(Member member, KontorException refusal) {
         if (groups.stream().anyMatch(group -> group.awaited.contains(member))) {
             announceFull(refusal);
         }
     }
 
     /** Ends a member. Its appended decisions are still written, unless they follow a record whose outcome it has not learned. */
-    void leave(Member member) {
+    public void leave(Member member) {
         List<Group> lost;
         synchronized (this) {
             member.hasLeft = true;
@@ -240,7 +240,7 @@ public final class JointLog {
     }
 
     /** Completes when no decision of a member can reach the store any more. */
-    synchronized CompletionStage<Void> settled(Member member) {
+    public synchronized CompletionStage<Void> settled(Member member) {
         return CompletableFuture.allOf(groups.stream()
                 .filter(group -> group.members.contains(member))
                 .map(group -> group.ended)

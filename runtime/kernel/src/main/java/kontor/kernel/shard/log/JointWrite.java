@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.log;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -6,7 +6,8 @@ import java.util.List;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.port.Write;
 import kontor.kernel.port.WriteSizes;
-import org.jetbrains.annotations.ApiStatus;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardRecord;
 
 /**
  * One atomic write of several shards of a node. No other record of these shards is under way beside it.
@@ -14,7 +15,6 @@ import org.jetbrains.annotations.ApiStatus;
  * @param segments the decisions in an order in which each follows those that it depends on. Segments with the same shard and sequence are
  *     parts of one record.
  */
-@ApiStatus.Internal
 public record JointWrite(List<ShardRecord> segments) implements Write {
     private record Key(int shard, long sequence) {}
 

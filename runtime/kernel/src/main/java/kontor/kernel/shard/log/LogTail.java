@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.log;
 
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,12 +13,15 @@ import java.util.function.Predicate;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.ShardCommand;
+import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The end of a shard's log that is not durable yet: the entities' writes in it, and those who wait for it. Safe for all threads. */
-final class LogTail {
+public final class LogTail {
     private final int shard;
     private final Consumer<ShardCommand> mailbox;
 
@@ -39,7 +42,7 @@ final class LogTail {
             boolean waitsForRoom,
             @Nullable LogTail neighbour) {}
 
-    LogTail(int shard, Consumer<ShardCommand> mailbox) {
+    public LogTail(int shard, Consumer<ShardCommand> mailbox) {
         this.shard = shard;
         this.mailbox = mailbox;
     }
@@ -48,13 +51,13 @@ final class LogTail {
         return shard;
     }
 
-    synchronized void append(Stored stored) {
+    public synchronized void append(Stored stored) {
         pendingWrites.put(new Key(stored.noun(), stored.id()), stored);
         mailbox.accept(new ShardCommand.Append(stored));
     }
 
     /** The entity's last write, if the store does not have it yet. */
-    synchronized @Nullable Stored lastWrite(NounModel noun, String id) {
+    public synchronized @Nullable Stored lastWrite(NounModel noun, String id) {
         for (var name : noun.names()) {
             var last = pendingWrites.get(new Key(name, id));
             if (last != null) {
@@ -64,15 +67,15 @@ final class LogTail {
         return null;
     }
 
-    CompletionStage<Void> loadable(NounModel noun, String id) {
+    public CompletionStage<Void> loadable(NounModel noun, String id) {
         return lastWrite(noun, id) == null ? CompletableFuture.completedStage(null) : sync(true);
     }
 
-    CompletionStage<Void> sync(boolean waitsForRoom) {
+    public CompletionStage<Void> sync(boolean waitsForRoom) {
         return sync(waitsForRoom, null);
     }
 
-    CompletionStage<Void> sync(boolean waitsForRoom, @Nullable LogTail neighbour) {
+    public CompletionStage<Void> sync(boolean waitsForRoom, @Nullable LogTail neighbour) {
         var waiter = new Waiter(new CompletableFuture<>(), waitsForRoom, neighbour);
         synchronized (this) {
             if (over) {
@@ -85,7 +88,7 @@ final class LogTail {
     }
 
     /** Fails an answer that has not come when the incarnation ends. */
-    void failAtEnd(CompletableFuture<?> answer) {
+    public void failAtEnd(CompletableFuture<?> answer) {
         awaitedAnswers.add(answer);
         var _ = answer.whenComplete((_, _) -> awaitedAnswers.remove(answer));
         if (over) {
@@ -93,7 +96,7 @@ final class LogTail {
         }
     }
 
-    synchronized void written(ShardRecord record) {
+    public synchronized void written(ShardRecord record) {
         for (var stored : record.entities()) {
             pendingWrites.computeIfPresent(
                     new Key(stored.noun(), stored.id()),
@@ -101,7 +104,7 @@ final class LogTail {
         }
     }
 
-    void synced(Effect.Synced effect) {
+    public void synced(Effect.Synced effect) {
         var waiter = (Waiter) effect.waiter();
         synchronized (this) {
             waiters.remove(waiter);
@@ -109,19 +112,19 @@ final class LogTail {
         waiter.durable().complete(null);
     }
 
-    void refused(Throwable cause) {
+    public void refused(Throwable cause) {
         if (cause instanceof KontorException full && full.code().equals(Store.DISK_FULL)) {
             fail(waiter -> !waiter.waitsForRoom(), full);
         }
     }
 
-    void end() {
+    public void end() {
         over = true;
         fail(_ -> true, ended());
         List.copyOf(awaitedAnswers).forEach(answer -> answer.completeExceptionally(ended()));
     }
 
-    boolean isOver() {
+    public boolean isOver() {
         return over;
     }
 

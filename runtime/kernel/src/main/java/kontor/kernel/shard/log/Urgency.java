@@ -1,18 +1,19 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.log;
 
 import kontor.kernel.message.Envelope;
+import kontor.kernel.shard.Effect;
 
 /**
  * Whether a shard's decisions are to be written now. While a run executes inside the shard, its next decision follows
  * soon and can share the record: so a message is one commit, from its acceptance to the end of its run.
  */
-final class Urgency {
+public final class Urgency {
     private boolean due;
     private boolean answerWaits;
     private boolean runContinues;
     private boolean hasEarly;
 
-    void note(Effect effect) {
+    public void note(Effect effect) {
         hasEarly |= mayLeaveEarly(effect);
         switch (effect) {
             case Effect.Inside _ -> runContinues();
@@ -29,16 +30,16 @@ final class Urgency {
         }
     }
 
-    void runContinues() {
+    public void runContinues() {
         runContinues = true;
     }
 
-    void now() {
+    public void now() {
         due = true;
     }
 
     /** Notes the end of a command. An answer waits only as long as each command lets a run continue. */
-    void commandEnded() {
+    public void commandEnded() {
         due |= answerWaits && !runContinues;
         runContinues = false;
     }
@@ -50,12 +51,12 @@ final class Urgency {
         return had;
     }
 
-    boolean isDue() {
+    public boolean isDue() {
         return due;
     }
 
     /** Notes that all decisions are on their way to the store. */
-    void reset() {
+    public void reset() {
         due = false;
         answerWaits = false;
     }

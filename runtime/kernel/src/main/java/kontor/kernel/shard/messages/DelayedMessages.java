@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.messages;
 
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -7,29 +7,35 @@ import java.util.concurrent.CompletionStage;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.ShardStore;
 import kontor.kernel.port.Store.Due;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardCommand;
+import kontor.kernel.shard.core.DueWork;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.PendingReads;
 import org.jspecify.annotations.Nullable;
 
 /** The delayed messages of a shard that are due. The timer of a large one has only its {@linkplain Due#outline outline}, so it is read first. */
-final class DelayedMessages {
+public final class DelayedMessages {
     /** Begins the key of an {@link Effect.Load}, which continues with the shard, the time and the id. */
-    static final String KEY = "delayed ";
+    public static final String KEY = "delayed ";
 
     private final int shard;
     private final Outbox outbox;
     private final PendingReads reads;
-    private final Backlog timers;
+    private final DueWork timers;
 
     /** They are sent in this order, whichever read ends first. */
     private final SequencedMap<String, Message> due = new LinkedHashMap<>();
 
-    DelayedMessages(int shard, Outbox outbox, PendingReads reads, Backlog timers) {
+    public DelayedMessages(int shard, Outbox outbox, PendingReads reads, DueWork timers) {
         this.shard = shard;
         this.outbox = outbox;
         this.reads = reads;
         this.timers = timers;
     }
 
-    void send(Instant at, Message message, Instant now, Out out) {
+    public void send(Instant at, Message message, Instant now, Out out) {
         if (due.isEmpty() && !Due.isOutline(message)) {
             undelay(message, now, out);
             return;
@@ -42,14 +48,14 @@ final class DelayedMessages {
         }
     }
 
-    static CompletionStage<ShardCommand> load(ShardStore store, String key) {
+    public static CompletionStage<ShardCommand> load(ShardStore store, String key) {
         var parts = key.split(" ", 4);
         return store.delayed(Integer.parseInt(parts[1]), Instant.parse(parts[2]), parts[3])
                 .thenApply(found -> new ShardCommand.DelayedRead(key, found.orElse(null)));
     }
 
     /** Takes the result of a read; null if the message has been sent already. */
-    void read(String key, @Nullable Message message, Instant now, Out out) {
+    public void read(String key, @Nullable Message message, Instant now, Out out) {
         if (!reads.isCurrent(key, out)) {
             return;
         }

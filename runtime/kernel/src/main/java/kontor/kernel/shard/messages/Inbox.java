@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.messages;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,13 +18,27 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
+import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Effect.Result;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardCommand;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.children.OpenPages;
+import kontor.kernel.shard.core.Moment;
+import kontor.kernel.shard.core.RecentValues;
+import kontor.kernel.shard.core.RunWaiters;
+import kontor.kernel.shard.core.ShardContext;
+import kontor.kernel.shard.core.Transition;
+import kontor.kernel.shard.entities.Participants;
+import kontor.kernel.shard.scheduling.RunQueue;
+import kontor.kernel.shard.scheduling.Runs;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts messages and starts the runs of the rules that listen. */
-final class Inbox {
+public final class Inbox {
     /** The type of a tick's message. */
     private static final String TICK = Names.TICK;
 
@@ -39,7 +53,7 @@ final class Inbox {
     private final RecentValues recent = new RecentValues();
     private final Set<String> recovered = new HashSet<>();
 
-    Inbox(
+    public Inbox(
             ShardContext context,
             RunWaiters waiters,
             OpenPages pages,
@@ -55,7 +69,7 @@ final class Inbox {
     }
 
     /** Accepts messages from outside. */
-    void submit(ShardCommand.Submit submit, Instant now, Out out) {
+    public void submit(ShardCommand.Submit submit, Instant now, Out out) {
         var results = waiters.collect(submit.waiter(), submit.untilDone());
         // The messages of one request do not count against each other.
         var refusals = refusals(submit.messages(), submit.stamp() != null);
@@ -78,7 +92,7 @@ final class Inbox {
     }
 
     /** Returns the results of the messages for whose runs there is no room, by identity. */
-    Map<String, Result> refusals(List<Message> messages, boolean isInBatch) {
+    public Map<String, Result> refusals(List<Message> messages, boolean isInBatch) {
         var refusals = new HashMap<String, Result>();
         for (var message : messages) {
             if (queue.refusal(message, isInBatch) instanceof String reason) {
@@ -88,7 +102,7 @@ final class Inbox {
         return refusals;
     }
 
-    void nudge() {
+    public void nudge() {
         recent.nudge();
     }
 
@@ -96,7 +110,7 @@ final class Inbox {
      * Accepts a message with the runs that it starts. These runs can wait for all messages from the sender's stamp on,
      * including one that was sent with or after this message but reached another shard sooner.
      */
-    ShardEvent.Accepted accept(Message given, @Nullable Instant sent, Moment now, Out out) {
+    public ShardEvent.Accepted accept(Message given, @Nullable Instant sent, Moment now, Out out) {
         if (sent != null) {
             context.clock().observe(sent);
         }
@@ -110,13 +124,13 @@ final class Inbox {
     }
 
     /** Starts the runs of a message that was pending at recovery. */
-    void recover(Message message, Instant now, Out out) {
+    public void recover(Message message, Instant now, Out out) {
         dispatch(message, now, out);
         recovered.add(message.identity());
     }
 
     /** Starts the runs of a message that an entity's write has stored. */
-    void dispatch(Message message, Instant now, Out out) {
+    public void dispatch(Message message, Instant now, Out out) {
         // Its entity may report the message again, although recovery has already found it pending.
         if (!recovered.remove(message.identity()) && !participants.holdsBack(message)) {
             startRuns(message, now, out);
@@ -124,7 +138,7 @@ final class Inbox {
     }
 
     /** Starts the runs of the messages whose transactions have been applied everywhere. */
-    void dispatchReleased(Instant now, Out out) {
+    public void dispatchReleased(Instant now, Out out) {
         for (var message = participants.nextReleased(); message != null; message = participants.nextReleased()) {
             startRuns(message, now, out);
         }
@@ -246,12 +260,12 @@ final class Inbox {
     }
 
     /** The id of a tick's message. It names the time of the schedule, not that of the clock: so a tick runs once. */
-    static String tickId(String rule, Instant tick) {
+    public static String tickId(String rule, Instant tick) {
         return "every/" + rule + "/" + tick;
     }
 
     /** Runs a schedule's rule now; its tick is this instant. */
-    void tickNow(String rule, @Nullable String by, Object waiter, Instant now, Out out) {
+    public void tickNow(String rule, @Nullable String by, Object waiter, Instant now, Out out) {
         var known = context.model().rule(rule);
         if (known == null || !(known.listens() instanceof RuleModel.Listens.Ticks)) {
             out.effect(Effect.Operated.refusal(waiter, noSchedule(rule)));

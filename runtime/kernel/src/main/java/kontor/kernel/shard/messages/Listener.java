@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.messages;
 
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.HttpWrite;
@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param error why that run fails without executing; null if it executes
  */
-record Listener(boolean starts, @Nullable Refused error) {
+public record Listener(boolean starts, @Nullable Refused error) {
     private static final Listener YES = new Listener(true, null);
     static final Listener NO = new Listener(false, null);
 
     /** Asks the rule's test. If that has no answer, there is a run to say so. */
-    static Listener of(Model model, RuleModel rule, Message given, Guard guard) {
+    public static Listener of(Model model, RuleModel rule, Message given, Guard guard) {
         if (rule.listens() instanceof RuleModel.Listens.ToAny
                 && (HttpWrite.isWithoutRules(given) || Undelivered.isCopy(given))) {
             return NO;

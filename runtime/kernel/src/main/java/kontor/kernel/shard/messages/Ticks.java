@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.messages;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +11,13 @@ import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.schedule.Cron;
 import kontor.kernel.schedule.ScheduleChange;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ScheduleState;
+import kontor.kernel.shard.core.Moment;
+import kontor.kernel.shard.core.ShardContext;
 import kontor.sdk.Missed;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The schedules whose rules' names hash to a shard. Each rule's last tick is stored forever, so that a tick runs
  * exactly once across restarts and long outages.
  */
-final class Ticks {
+public final class Ticks {
     /** The maximum number of ticks that begin at once, if they may overlap. */
     private static final int MAX_AT_ONCE = 1_000;
     /** The pause before further missed ticks begin. */
@@ -89,7 +95,7 @@ final class Ticks {
         }
     }
 
-    Ticks(ShardContext context, Inbox inbox, ShardSnapshot snapshot) {
+    public Ticks(ShardContext context, Inbox inbox, ShardSnapshot snapshot) {
         this.context = context;
         this.inbox = inbox;
         snapshot.schedules().forEach(state -> unloaded.put(state.rule(), state));
@@ -121,7 +127,7 @@ final class Ticks {
     }
 
     /** Switches to another release. A schedule with unchanged times is not affected. */
-    void deploy(Instant now, Out out) {
+    public void deploy(Instant now, Out out) {
         var wanted = wanted();
         for (var state : states()) {
             var ticks = wanted.get(state.rule());
@@ -141,7 +147,7 @@ final class Ticks {
         retire(out);
     }
 
-    List<ScheduleState> states() {
+    public List<ScheduleState> states() {
         return schedules.values().stream()
                 .map(one -> new ScheduleState(
                         one.rule,
@@ -153,7 +159,7 @@ final class Ticks {
     }
 
     /** Runs the ticks that were missed while the shard was down or paused, and sets the timers. */
-    void recover(Instant now, Out out) {
+    public void recover(Instant now, Out out) {
         recovered = true;
         retire(out);
         schedules.values().forEach(schedule -> resume(schedule, now, out));
@@ -237,7 +243,7 @@ final class Ticks {
     }
 
     /** Sets timers again after the clock went back. */
-    void nudge(Instant now, Out out) {
+    public void nudge(Instant now, Out out) {
         for (var schedule : schedules.values()) {
             if (now.isBefore(schedule.planned)) {
                 timer(schedule, now, out);
@@ -246,7 +252,7 @@ final class Ticks {
     }
 
     /** Handles the timer of a rule's tick. */
-    void due(String rule, Instant now, Out out) {
+    public void due(String rule, Instant now, Out out) {
         var schedule = schedules.get(rule);
         if (schedule == null || schedule.last == null || context.pauses().isNodePaused()) {
             return;
@@ -278,7 +284,7 @@ final class Ticks {
         }
     }
 
-    void found(Effect.FindTick asked, boolean found, Instant now, Out out) {
+    public void found(Effect.FindTick asked, boolean found, Instant now, Out out) {
         var schedule = schedules.get(asked.rule());
         if (schedule != null && asked.equals(schedule.lookup)) {
             schedule.lookup = null;
@@ -325,7 +331,7 @@ final class Ticks {
     }
 
     /** Starts the tick that waited for a run to end. */
-    void ended(RunRecord run, Moment now, Out out) {
+    public void ended(RunRecord run, Moment now, Out out) {
         var rule = context.model().firstNameOf(run.rule());
         unloaded.computeIfPresent(
                 rule,
@@ -350,7 +356,7 @@ final class Ticks {
         }
     }
 
-    void pause(String rule, ScheduleChange change, Object waiter, Instant now, Out out) {
+    public void pause(String rule, ScheduleChange change, Object waiter, Instant now, Out out) {
         var schedule = schedules.get(rule);
         var paused = change.paused();
         if (schedule == null) {

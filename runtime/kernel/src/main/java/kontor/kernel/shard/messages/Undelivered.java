@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.messages;
 
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Refused;
@@ -8,8 +8,8 @@ import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The failed run that stands for a delayed message whose rule is gone. It has no code: its retry sends a copy of the message. */
-final class Undelivered {
-    static final String RULE = "Kontor.deliver";
+public final class Undelivered {
+    public static final String RULE = "Kontor.deliver";
 
     private static final String COPY = ".again";
 
@@ -20,14 +20,14 @@ final class Undelivered {
         return PendingMessages.hasLostRule(model, message) && !model.isAwaited(message.type()) ? error(message) : null;
     }
 
-    static Refused error(Message message) {
+    public static Refused error(Message message) {
         return new Refused(
                 Code.MESSAGE_WITHOUT_RULE,
                 "a delayed " + message.type() + " is due, and no rule listens to it. Deploy a release with such a rule"
                         + " (a renamed verb needs @Was) and retry this run, or cancel it to drop the message");
     }
 
-    static Message copy(Message message) {
+    public static Message copy(Message message) {
         return Message.of(
                         message.id() + COPY,
                         message.source(),

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.scheduling;
 
 import java.time.Instant;
 import kontor.kernel.flow.FlowFigures;
@@ -10,19 +10,31 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
-import kontor.kernel.shard.Turns.Need;
-import kontor.kernel.shard.Turns.Place;
-import kontor.kernel.shard.Turns.Stage;
+import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.PausedRules;
+import kontor.kernel.shard.core.DueWork;
+import kontor.kernel.shard.core.LoadedRun;
+import kontor.kernel.shard.core.PendingReads;
+import kontor.kernel.shard.core.ShardContext;
+import kontor.kernel.shard.core.Transition;
+import kontor.kernel.shard.entities.Coordinator;
+import kontor.kernel.shard.gates.PassTable;
+import kontor.kernel.shard.gates.Passes;
+import kontor.kernel.shard.scheduling.Turns.Need;
+import kontor.kernel.shard.scheduling.Turns.Place;
+import kontor.kernel.shard.scheduling.Turns.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Starts a run that is ready, or names what holds it. No other code starts a run. One that is held is stored as queued, so a recovery takes
  * only those for interrupted that were executing.
  */
-final class Dispatcher {
+public final class Dispatcher {
     private final ShardContext context;
-    private final Backlog timers;
-    private final Backlog answers;
+    private final DueWork timers;
+    private final DueWork answers;
     private final Turns turns;
     private final RunQueue queue;
     private final TurnOrder order;
@@ -32,10 +44,10 @@ final class Dispatcher {
     private final Coordinator coordinator;
     private final LoadedRuns loadedRuns;
 
-    Dispatcher(
+    public Dispatcher(
             ShardContext context,
-            Backlog timers,
-            Backlog answers,
+            DueWork timers,
+            DueWork answers,
             Turns turns,
             RunQueue queue,
             TurnOrder order,
@@ -84,7 +96,7 @@ final class Dispatcher {
     }
 
     /** Says where a run waits and why. It has no hold if it executes, or is about to. */
-    FlowFigures.Place placeOf(String run) {
+    public FlowFigures.Place placeOf(String run) {
         var pass = table.of(run);
         if (pass != null && (pass.status() == Status.QUEUED || pass.status() == Status.SUPERSEDED)) {
             return new FlowFigures.Place(pass.route().get(pass.held()).gate(), Hold.by(Reason.GATE));
@@ -100,7 +112,7 @@ final class Dispatcher {
     // --- dispatching
 
     /** Takes a run through its gates, and starts it or queues it. */
-    void dispatch(LoadedRun loaded, Instant now, Out out) {
+    public void dispatch(LoadedRun loaded, Instant now, Out out) {
         var run = loaded.run;
         reads.changed(run.id());
         var rule = context.model().ruleOf(run);
@@ -132,7 +144,7 @@ final class Dispatcher {
     }
 
     /** Returns whether a run that has passed its gates stays in the store, with its permits unused. */
-    boolean keepsAdmitted(RunRecord run, Pass pass, Instant due, Instant now, Out out) {
+    public boolean keepsAdmitted(RunRecord run, Pass pass, Instant due, Instant now, Out out) {
         if (passes.yieldsToCancellation(run, pass, now, out)) {
             forget(run.id(), out);
             return true;
@@ -252,7 +264,7 @@ final class Dispatcher {
     // --- what ends a hold
 
     /** Lets the runs continue whose transactions have been applied. */
-    void continueCommitted(Out out) {
+    public void continueCommitted(Out out) {
         for (var run = coordinator.nextFinished(); run != null; run = coordinator.nextFinished()) {
             var loaded = loadedRuns.find(run);
             if (loaded != null && loaded.token > 0) {
@@ -264,7 +276,7 @@ final class Dispatcher {
     }
 
     /** Takes its place from a run that is not in memory, and gives its turn to the next. */
-    void forget(String run, Out out) {
+    public void forget(String run, Out out) {
         if (turns.find(run) instanceof Place place) {
             queue.move(place, Stage.KEPT);
             handOn(place, out);

@@ -1,30 +1,36 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.scheduling;
 
 import java.util.HashMap;
 import java.util.Map;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.core.LoadedRun;
+import kontor.kernel.shard.core.PendingReads;
+import kontor.kernel.shard.core.RunWaiters;
 import org.jspecify.annotations.Nullable;
 
 /** The runs that a shard has in memory, and the changes of their records. */
-final class LoadedRuns {
+public final class LoadedRuns {
     private final PendingReads reads;
     private final RunWaiters waiters;
     private final Map<String, LoadedRun> byId = new HashMap<>();
     private long tokens;
     private int executing;
 
-    LoadedRuns(PendingReads reads, RunWaiters waiters) {
+    public LoadedRuns(PendingReads reads, RunWaiters waiters) {
         this.reads = reads;
         this.waiters = waiters;
     }
 
-    int size() {
+    public int size() {
         return byId.size();
     }
 
     /** How many runs have a thread; the others in memory are queued. */
-    int executing() {
+    public int executing() {
         return executing;
     }
 

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.scheduling;
 
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -16,7 +16,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.shard.ShardSnapshot.ListedRun;
 
 /** The order in which the runs of a recovering shard queue for their turns again. */
-final class RecoveryOrder {
+public final class RecoveryOrder {
     private record Lane(String rule, String subject) {}
 
     private RecoveryOrder() {}
@@ -27,7 +27,8 @@ final class RecoveryOrder {
      *
      * @param isTaken whether a visited run has the turn of this one's rule and subject
      */
-    static void visit(Model model, List<ListedRun> runs, Predicate<ListedRun> isTaken, Consumer<ListedRun> visitor) {
+    public static void visit(
+            Model model, List<ListedRun> runs, Predicate<ListedRun> isTaken, Consumer<ListedRun> visitor) {
         Function<ListedRun, Lane> lane = run -> new Lane(model.firstNameOf(run.rule()), run.subject());
         Map<Lane, Deque<ListedRun>> woken = runs.stream()
                 .filter(run -> run.lacksTurnSince() != null)

@@ -1,21 +1,19 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.scheduling;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The heap that the shards of one node may use for runs, in estimated bytes. A rule may use as much as remains free. So one slow rule
  * takes half, two take a third each, and there is always room for another.
  */
-@ApiStatus.Internal
 public final class RunMemory {
     private final Budget loaded;
     private final Budget queued;
 
     /** The part of a budget that one rule uses. */
-    record Share(long limit, AtomicLong total, AtomicLong own) {
+    public record Share(long limit, AtomicLong total, AtomicLong own) {
         void add(long bytes) {
             total.addAndGet(bytes);
             own.addAndGet(bytes);
@@ -29,7 +27,7 @@ public final class RunMemory {
             return limit - total.get();
         }
 
-        boolean isFull() {
+        public boolean isFull() {
             return used() >= free();
         }
     }
@@ -64,7 +62,7 @@ public final class RunMemory {
     }
 
     /** Woken runs have a share of their own, because they can be left asleep instead of anything being refused. */
-    Share woken() {
+    public Share woken() {
         return queued.of("");
     }
 

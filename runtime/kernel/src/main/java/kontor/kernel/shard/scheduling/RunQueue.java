@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.scheduling;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -10,17 +10,21 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import kontor.kernel.flow.Hold;
 import kontor.kernel.message.Message;
-import kontor.kernel.shard.Turns.Lane;
-import kontor.kernel.shard.Turns.Need;
-import kontor.kernel.shard.Turns.Place;
-import kontor.kernel.shard.Turns.Stage;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.core.DueWork;
+import kontor.kernel.shard.core.PendingReads;
+import kontor.kernel.shard.core.ShardContext;
+import kontor.kernel.shard.scheduling.Turns.Lane;
+import kontor.kernel.shard.scheduling.Turns.Need;
+import kontor.kernel.shard.scheduling.Turns.Place;
+import kontor.kernel.shard.scheduling.Turns.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Shares memory among the queued runs, and chooses those that are read back from the store for the {@link Dispatcher}. See
  * docs/internals/backlog.md.
  */
-final class RunQueue {
+public final class RunQueue {
     /** The runs that wait in memory for one turn take at most this much. */
     private static final int WAITING_BYTES = 512 << 10;
 
@@ -51,7 +55,7 @@ final class RunQueue {
     /** The rules that have a flood, with the nudges since it was last seen. */
     private final Map<String, Integer> floods = new HashMap<>();
 
-    RunQueue(ShardContext context, PendingReads reads, Turns turns, int maxRuns, int maxWaiting, int window) {
+    public RunQueue(ShardContext context, PendingReads reads, Turns turns, int maxRuns, int maxWaiting, int window) {
         this.context = context;
         this.reads = reads;
         this.turns = turns;
@@ -100,7 +104,7 @@ final class RunQueue {
     private boolean keepsPace(Lane lane, @Nullable Line line) {
         return (lane.paced == 0 && lane.rule.pacedLanes < window)
                 || (line == null
-                        ? lane.rule.paced < Backlog.BURST_WINDOWS * window
+                        ? lane.rule.paced < DueWork.BURST_WINDOWS * window
                         : lane.rule.paced < window || line.overdue > 0);
     }
 
@@ -118,7 +122,7 @@ final class RunQueue {
      * @param isInBatch whether the other parts of its batch may be stored already. A batch asks first, so only a race gets this far.
      */
     @Nullable
-    String refusal(Message message, boolean isInBatch) {
+    public String refusal(Message message, boolean isInBatch) {
         int factor = isInBatch ? 2 : 1;
         int extra = isInBatch ? 10_000 : 0;
         if (turns.inMemory() - extra >= (long) factor * maxRuns) {
@@ -147,7 +151,7 @@ final class RunQueue {
     // --- floods
 
     /** Notes that a rule's work is due faster than it is done. The runs that it causes then keep the same pace. */
-    void noteFlood(String rule) {
+    public void noteFlood(String rule) {
         floods.put(context.model().firstNameOf(rule), 0);
     }
 
@@ -212,7 +216,7 @@ final class RunQueue {
     }
 
     /** After each command: reads the ready runs that have room. */
-    void proceed(Out out) {
+    public void proceed(Out out) {
         if (!lines.isEmpty()) {
             for (var key : List.copyOf(lines.keySet())) {
                 if (!context.pauses().holds(key.rule()) && lines.get(key) instanceof Line line) {
@@ -252,17 +256,17 @@ final class RunQueue {
         return null;
     }
 
-    void nudge() {
+    public void nudge() {
         floods.replaceAll((_, age) -> age + 1);
-        floods.values().removeIf(age -> age > Backlog.STALLED_NUDGES);
+        floods.values().removeIf(age -> age > DueWork.STALLED_NUDGES);
         for (var line : lines.values()) {
-            if (++line.stalled >= Backlog.STALLED_NUDGES) {
+            if (++line.stalled >= DueWork.STALLED_NUDGES) {
                 line.overdue = window;
             }
         }
     }
 
-    boolean needsNudge() {
+    public boolean needsNudge() {
         return !lines.isEmpty()
                 && lines.keySet().stream().anyMatch(key -> !context.pauses().holds(key.rule()));
     }

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.scheduling;
 
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -15,12 +15,24 @@ import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.WaitKey;
-import kontor.kernel.shard.Turns.Place;
-import kontor.kernel.shard.Turns.Stage;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.PausedRules;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.core.LoadedRun;
+import kontor.kernel.shard.core.PendingReads;
+import kontor.kernel.shard.core.ShardContext;
+import kontor.kernel.shard.core.Transition;
+import kontor.kernel.shard.entities.Coordinator;
+import kontor.kernel.shard.gates.Batches;
+import kontor.kernel.shard.gates.PassTable;
+import kontor.kernel.shard.gates.Passes;
+import kontor.kernel.shard.scheduling.Turns.Place;
+import kontor.kernel.shard.scheduling.Turns.Stage;
 import org.jspecify.annotations.Nullable;
 
 /** Hands a shard's runs to the {@link Dispatcher}, and takes them out of memory again with their turns and permits. */
-final class Runs {
+public final class Runs {
     private final ShardContext context;
     private final PendingReads reads;
     private final PassTable table;
@@ -34,7 +46,7 @@ final class Runs {
     private final WaitingRows rows;
     private final Set<String> blocked = new LinkedHashSet<>();
 
-    Runs(
+    public Runs(
             ShardContext context,
             Turns turns,
             RunQueue queue,
@@ -59,33 +71,33 @@ final class Runs {
         this.rows = rows;
     }
 
-    boolean isLoaded(String run) {
+    public boolean isLoaded(String run) {
         return find(run) != null;
     }
 
     /** Returns a run that is in memory; null for any other. */
     @Nullable
-    LoadedRun find(String run) {
+    public LoadedRun find(String run) {
         return loadedRuns.find(run);
     }
 
     /** Whether a run waits in the store for its turn or for room. */
-    boolean isQueued(String run) {
+    public boolean isQueued(String run) {
         return turns.find(run) instanceof Place place && place.stage.isQueued();
     }
 
-    boolean hasPlace(String run) {
+    public boolean hasPlace(String run) {
         return turns.find(run) != null;
     }
 
-    boolean hasTurn(String run) {
+    public boolean hasTurn(String run) {
         return turns.find(run) instanceof Place place && place.hasTurn();
     }
 
     // --- starting
 
     /** Starts a run that has just been accepted. */
-    void begin(RunRecord run, Message message, Instant now, Out out) {
+    public void begin(RunRecord run, Message message, Instant now, Out out) {
         if (run.state() == RunState.BLOCKED) {
             blocked(run.id());
         } else {
@@ -94,13 +106,13 @@ final class Runs {
     }
 
     /** Fails a run that has just been accepted. It ends with a later command, when its caller has begun to wait. */
-    void fail(RunRecord run, Message message, Refused error, Out out) {
+    public void fail(RunRecord run, Message message, Refused error, Out out) {
         passes.fail(run, error, out);
         dispatcher.leaveAtGate(new LoadedRun(run, message, List.of(), PreviousAttempt.NONE), out);
     }
 
     /** Reads a queued run again, if something else has used the read that was to bring it back. */
-    void readAgain(String run, Out out) {
+    public void readAgain(String run, Out out) {
         if (turns.find(run) instanceof Place place && place.stage.isBeingRead()) {
             reads.request(run, out);
         }
@@ -109,7 +121,7 @@ final class Runs {
     // --- pausing
 
     /** Takes their memory and their shared permits from the queued runs of a rule. Those that execute stop by themselves. */
-    void pause(String rule) {
+    public void pause(String rule) {
         context.pauses().resetRate(rule);
         for (var place : turns.placesOf(rule)) {
             if (place.stage == Stage.LOADED) {
@@ -122,7 +134,7 @@ final class Runs {
     }
 
     /** Leaves a run in the store that has stopped before a step. It keeps its turn. */
-    void paused(LoadedRun loaded, Instant now, Out out) {
+    public void paused(LoadedRun loaded, Instant now, Out out) {
         var place = Objects.requireNonNull(turns.find(loaded.run.id()));
         unload(loaded, now, out);
         var held = PausedRules.noted(context.after(Transition.HOLD, loaded.run, loaded.soFar()));
@@ -137,7 +149,7 @@ final class Runs {
     }
 
     /** Frees the shared limits of paused parents. A run that has its permits and no place waits for its branches. */
-    void pauseParents(Instant now, Out out) {
+    public void pauseParents(Instant now, Out out) {
         if (!context.pauses().hasPausedRules()) {
             return;
         }
@@ -152,29 +164,29 @@ final class Runs {
     // --- leaving
 
     /** Ends all waits of a step. */
-    static void endWaits(String run, WaitKey key, Out out) {
+    public static void endWaits(String run, WaitKey key, Out out) {
         key.all().forEach(wait -> out.event(new ShardEvent.AwaitingOver(run, wait)));
     }
 
     /** Sets a run's timer, if it has a time to wake. */
-    static void timer(RunRecord run, Out out) {
+    public static void timer(RunRecord run, Out out) {
         if (run.timerAt() instanceof Instant at) {
             out.effect(new Effect.Timer(new Due(at, run.id(), null)));
         }
     }
 
-    void suspendAs(LoadedRun loaded, Transition transition, @Nullable Instant wakeAt, Out out) {
+    public void suspendAs(LoadedRun loaded, Transition transition, @Nullable Instant wakeAt, Out out) {
         var next = context.after(transition, loaded.run);
         moved(loaded, next.until(next.state(), wakeAt), null, out);
         timer(loaded.run, out);
     }
 
-    void moved(LoadedRun loaded, RunRecord run, @Nullable Outcome outcome, Out out) {
+    public void moved(LoadedRun loaded, RunRecord run, @Nullable Outcome outcome, Out out) {
         loadedRuns.moved(loaded, run, outcome, out);
     }
 
     // Unloads a run, and starts the next one that waits for its turn.
-    void leave(LoadedRun loaded, Status resting, Instant now, Out out) {
+    public void leave(LoadedRun loaded, Status resting, Instant now, Out out) {
         unload(loaded, now, out);
         batches.left(loaded, now, out);
         if (resting != Status.EXECUTING) {
@@ -208,7 +220,7 @@ final class Runs {
     }
 
     /** Schedules a run's next attempt. */
-    void retry(LoadedRun loaded, RunRecord run, Refused error, Instant at, Instant now, Out out) {
+    public void retry(LoadedRun loaded, RunRecord run, Refused error, Instant at, Instant now, Out out) {
         var next = context.after(Transition.BACK_OFF, run)
                 .until(RunState.RETRYING, at)
                 .withError(error);
@@ -226,7 +238,7 @@ final class Runs {
      * Starts the attempt that compensates, as soon as the run's steps have been read. A run in memory keeps its turn and its permits
      * meanwhile, so no other run of its subject sees the effects that it is about to reverse.
      */
-    void compensate(LoadedRun loaded, Refused error, Instant now, Out out) {
+    public void compensate(LoadedRun loaded, Refused error, Instant now, Out out) {
         var id = loaded.run.id();
         var lacksTurnSince = turns.find(id) == null || loaded.run.lacksTurn() ? now : null;
         var queued = context.after(Transition.COMPENSATE, loaded.run, PreviousAttempt.FAILED);
@@ -245,22 +257,22 @@ final class Runs {
     }
 
     /** Blocks a run that no code can continue. */
-    void block(LoadedRun loaded, Refused error, Instant now, Out out) {
+    public void block(LoadedRun loaded, Refused error, Instant now, Out out) {
         moved(loaded, context.after(Transition.BLOCK, loaded.run).withError(error), null, out);
         blocked(loaded.run.id());
         leave(loaded, Status.SUSPENDED, now, out);
     }
 
-    void blocked(String run) {
+    public void blocked(String run) {
         blocked.add(run);
     }
 
-    boolean isBlocked(String run) {
+    public boolean isBlocked(String run) {
         return blocked.contains(run);
     }
 
     /** Retries the blocked runs: another release may have the code that they need. */
-    void unblock() {
+    public void unblock() {
         blocked.forEach(reads::answered);
         blocked.clear();
     }

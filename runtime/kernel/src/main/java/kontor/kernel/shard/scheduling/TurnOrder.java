@@ -1,24 +1,27 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.scheduling;
 
 import java.time.Instant;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardSnapshot.ListedRun;
-import kontor.kernel.shard.Turns.Lane;
-import kontor.kernel.shard.Turns.Place;
-import kontor.kernel.shard.Turns.Stage;
+import kontor.kernel.shard.core.ShardContext;
+import kontor.kernel.shard.gates.PassTable;
+import kontor.kernel.shard.gates.Passes;
+import kontor.kernel.shard.scheduling.Turns.Lane;
+import kontor.kernel.shard.scheduling.Turns.Place;
+import kontor.kernel.shard.scheduling.Turns.Stage;
 import org.jspecify.annotations.Nullable;
 
 /** Gives each run its place among those of its rule and subject: when it arrives, continues or is recovered. */
-final class TurnOrder {
+public final class TurnOrder {
     private final ShardContext context;
     private final Turns turns;
     private final RunQueue queue;
     private final PassTable table;
     private final Passes passes;
 
-    TurnOrder(ShardContext context, Turns turns, RunQueue queue, PassTable table, Passes passes) {
+    public TurnOrder(ShardContext context, Turns turns, RunQueue queue, PassTable table, Passes passes) {
         this.context = context;
         this.turns = turns;
         this.queue = queue;
@@ -43,7 +46,7 @@ final class TurnOrder {
         return turns.join(run, context.model().firstNameOf(rule), subject, accepted, takesTurns);
     }
 
-    boolean isTurnTaken(String rule, String subject) {
+    public boolean isTurnTaken(String rule, String subject) {
         return laneOf(rule, subject) instanceof Lane lane && !lane.order.isEmpty();
     }
 
@@ -58,7 +61,7 @@ final class TurnOrder {
 
     /** Returns since when a stored run that continues has waited for a turn which it had given up; null if it has its turn, or never had it. */
     @Nullable
-    Instant lacksTurnSince(RunRecord stored, Instant now) {
+    public Instant lacksTurnSince(RunRecord stored, Instant now) {
         if (stored.state().ended()
                 && context.pauses().holds(stored.rule())
                 && takesTurns(stored)
@@ -102,7 +105,7 @@ final class TurnOrder {
     }
 
     /** Restores, after a crash, the place of a run that stays in the store. */
-    void restore(ListedRun run, @Nullable RuleModel rule) {
+    public void restore(ListedRun run, @Nullable RuleModel rule) {
         // If only its own release has the rule, its options are unknown, and keeping the order is the safe choice.
         if (run.state() == RunState.RUNNING || run.state() == RunState.BLOCKED) {
             boolean takesTurns =

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.scheduling;
 
 import java.time.Instant;
 import java.util.Comparator;
@@ -10,7 +10,7 @@ import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /** The places of the runs that execute or want to, by rule and subject, with their order and their use of memory. {@link RunQueue} moves them. */
-final class Turns {
+public final class Turns {
     /** The stack and the journal of an attempt. */
     private static final int ATTEMPT_BYTES = 16 << 10;
 
@@ -130,7 +130,7 @@ final class Turns {
     private int inMemory;
     private int queued;
 
-    Turns(RunMemory memory) {
+    public Turns(RunMemory memory) {
         this.memory = memory;
     }
 
@@ -157,7 +157,7 @@ final class Turns {
     }
 
     /** How many runs wait in the store. */
-    int queued() {
+    public int queued() {
         return queued;
     }
 
@@ -236,7 +236,7 @@ final class Turns {
     }
 
     /** Gives the shard's memory back to the node. */
-    void close() {
+    public void close() {
         places.values().forEach(place -> move(place, Stage.KEPT));
     }
 }

@@ -1,17 +1,23 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.scheduling;
 
 import java.time.Instant;
 import kontor.kernel.flow.GateSignal;
 import kontor.kernel.run.RunState;
+import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.children.OpenPages;
+import kontor.kernel.shard.core.LoadedRun;
+import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.gates.PassTable;
 
 /** Tells the run that has an {@code each} when the remaining rows of a page only wait, so that they hold up no further page. */
-final class WaitingRows {
+public final class WaitingRows {
     private final Outbox outbox;
     private final OpenPages pages;
     private final Turns turns;
     private final PassTable table;
 
-    WaitingRows(Outbox outbox, OpenPages pages, Turns turns, PassTable table) {
+    public WaitingRows(Outbox outbox, OpenPages pages, Turns turns, PassTable table) {
         this.outbox = outbox;
         this.pages = pages;
         this.turns = turns;
@@ -19,7 +25,7 @@ final class WaitingRows {
     }
 
     /** Reports those again that wait, because an earlier version may have begun them. */
-    void recover(Instant now, Out out) {
+    public void recover(Instant now, Out out) {
         for (var page : pages.ids()) {
             report(page, now, out);
             out.boundary();
@@ -27,7 +33,7 @@ final class WaitingRows {
     }
 
     /** Looks at the page of a run that has left memory, and has been counted if it has ended. */
-    void left(LoadedRun loaded, Instant now, Out out) {
+    public void left(LoadedRun loaded, Instant now, Out out) {
         var run = loaded.run;
         if (run.row() != null) {
             pages.left(

@@ -1,4 +1,4 @@
-package kontor.kernel.shard;
+package kontor.kernel.shard.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,20 +8,20 @@ import java.util.Deque;
 import kontor.kernel.port.Store.Due;
 import org.junit.jupiter.api.Test;
 
-class BacklogTest {
+class DueWorkTest {
     private static final int WINDOW = 4;
-    private final Backlog backlog = new Backlog(WINDOW);
+    private final DueWork work = new DueWork(WINDOW);
     private final Deque<String> atWork = new ArrayDeque<>();
 
     private void begin() {
-        for (var due = backlog.next(atWork::size); due != null; due = backlog.next(atWork::size)) {
+        for (var due = work.next(atWork::size); due != null; due = work.next(atWork::size)) {
             atWork.add(due.run());
         }
     }
 
     private void due(int count) {
         for (int i = 0; i < count; i++) {
-            backlog.add(new Due(Instant.EPOCH, "r" + i, null));
+            work.add(new Due(Instant.EPOCH, "r" + i, null));
             begin();
         }
     }
@@ -38,7 +38,7 @@ class BacklogTest {
         for (int i = 0; i < 100_000; i++) {
             assertThat(atWork.size()).isBetween(1, i < 16 ? 16 : WINDOW);
             assertThat(atWork.peek()).isEqualTo("r" + i);
-            backlog.finished(atWork.remove());
+            work.finished(atWork.remove());
             begin();
         }
     }
@@ -47,7 +47,7 @@ class BacklogTest {
     void runsThatNeverFinishDoNotHoldUpTheOthersForEver() {
         due(100);
         for (int i = 0; i < 100; i++) {
-            backlog.nudge();
+            work.nudge();
             begin();
         }
         assertThat(atWork).hasSize(100);
