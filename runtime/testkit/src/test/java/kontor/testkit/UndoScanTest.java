@@ -83,6 +83,26 @@ class UndoScanTest {
         }
     }
 
+    static class Checkout {
+        void pay(Tally.Hit hit) {
+            sleep(days(1));
+        }
+    }
+
+    static final class CardCheckout extends Checkout {
+        @Override
+        void pay(Tally.Hit hit) {
+            Shared.book(hit);
+        }
+    }
+
+    static final class Overriding implements Business {
+        private final Checkout checkout = new CardCheckout();
+
+        final Rule direct = on($.Tally.hit, hit -> checkout.pay(hit));
+        final Rule byReference = on($.Tally.claimed, checkout::pay);
+    }
+
     private static List<String> rulesThatMayUndo(Class<? extends Business> business) {
         var model = RehearsalModel.model(List.of(business));
         var message = Message.of("m", Message.EVENTS, "Tally.hit", "s", Rehearsal.START, Json.object(), "");
@@ -102,6 +122,12 @@ class UndoScanTest {
     @Test
     void anUndoCountsForARuleThatCallsTheBodyOfAnotherThroughAField() {
         assertThat(rulesThatMayUndo(Shared.class)).containsExactlyInAnyOrder("Shared.direct", "Shared.throughAField");
+    }
+
+    @Test
+    void anUndoInAnOverrideCountsForARuleWhoseBodyIsAMethodReference() {
+        assertThat(rulesThatMayUndo(Overriding.class))
+                .containsExactlyInAnyOrder("Overriding.direct", "Overriding.byReference");
     }
 
     @Test

@@ -32,7 +32,10 @@ final class PossibleCalls {
         var claimed = new HashSet<MethodKey>();
         for (var rule : rules) {
             if (!rule.name().startsWith(BuiltIn.class.getSimpleName() + ".") && facts.lambda(rule) != null) {
-                var reached = graph.from(facts.bodiesOf(rule));
+                // A method reference may lead to an override.
+                var reached = graph.from(facts.bodiesOf(rule).stream()
+                        .flatMap(body -> graph.targets(new Use.Call(body, true, 0)))
+                        .toList());
                 bodies.addAll(facts.bodiesOf(rule));
                 reached.forEach(method -> claimed.add(method.key()));
                 // A rule whose body is not among the classes may do whatever these do.
