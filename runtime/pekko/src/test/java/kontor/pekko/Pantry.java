@@ -27,7 +27,7 @@ public final class Pantry implements Business {
             on($.Jar.stuffed, use -> db.upsert($.Jar, use.jar(), $.Jar.layers.append("ä".repeat(use.amount() / 2))));
 
     final Rule counted = on($.Jar.counted, use -> db.upsert($.Jar, use.jar(), $.Jar.count.plus(use.amount())))
-            .timeout(hours(1));
+            .timeout(days(365));
 
     final Rule inspected = on($.Jar.inspected, use -> {
         db.upsert($.Jar, use.jar(), $.Jar.count.plus(use.amount()));

@@ -41,7 +41,7 @@ public final class RuleActors {
     /** A behaviour has failed, so nobody will report its attempts. */
     public record Failed() implements Routed.Inner {}
 
-    private record Started(Attempt attempt, Child child) {}
+    private record Started(Attempt attempt, Child child, boolean hasOrder) {}
 
     private static final class Child {
         final ActorRef<RuleBehavior.Command> actor;
@@ -74,7 +74,7 @@ public final class RuleActors {
                 new Attempt(ticket, token, rule == null ? null : rule.options().timeout());
         // A rename must not separate a run from the call of its earlier attempt.
         var child = byRule.computeIfAbsent(model.firstNameOf(ticket.run().rule()), this::spawn);
-        if (byRun.put(attempt.run(), new Started(attempt, child)) instanceof Started replaced) {
+        if (byRun.put(attempt.run(), new Started(attempt, child, false)) instanceof Started replaced) {
             replaced.child.open--;
         }
         child.open++;
@@ -91,28 +91,33 @@ public final class RuleActors {
         return new Child(actor);
     }
 
-    /** Wakes the thread directly: it waits for this at nearly every step, and the behaviour has nothing to decide. */
+    /** Wakes the thread directly, because it waits for this at nearly every step. It must not overtake an order, though. */
     public void recorded(String run, long token) {
-        if (byRun.get(run) instanceof Started started && started.attempt.token() == token) {
-            started.attempt.recorded();
+        if (byRun.get(run) instanceof Started(var attempt, var child, var hasOrder) && attempt.token() == token) {
+            if (hasOrder) {
+                child.actor.tell(new RuleBehavior.Recorded(attempt));
+            } else {
+                attempt.recorded();
+            }
         }
     }
 
     public void replied(String run, int step, Outcome outcome) {
-        if (byRun.get(run) instanceof Started(var attempt, var child)) {
+        if (byRun.get(run) instanceof Started(var attempt, var child, var _)) {
             child.actor.tell(new RuleBehavior.Reply(attempt, step, outcome));
         }
     }
 
     public void order(String run, Course course) {
-        if (byRun.get(run) instanceof Started(var attempt, var child)) {
+        if (byRun.get(run) instanceof Started(var attempt, var child, var _)) {
+            byRun.put(run, new Started(attempt, child, true));
             child.actor.tell(new RuleBehavior.Order(attempt, course));
         }
     }
 
     /** Ends an attempt whose run has been taken from it. */
     public void abandon(String run, long token) {
-        if (remove(run, token) instanceof Started(var attempt, var child)) {
+        if (remove(run, token) instanceof Started(var attempt, var child, var _)) {
             child.actor.tell(new RuleBehavior.Order(attempt, Course.OVER));
         }
     }
@@ -144,7 +149,10 @@ public final class RuleActors {
 
     /** Stops a behaviour, unless it has been given a message since it answered. */
     public void stop(Idle idle) {
-        if (byRule.get(idle.rule()) instanceof Child child && child.handled == idle.handled() && isOpen()) {
+        if (byRule.get(idle.rule()) instanceof Child child
+                && child.handled == idle.handled()
+                && child.open == 0
+                && isOpen()) {
             byRule.remove(idle.rule());
             context.unwatch(child.actor);
             context.stop(child.actor);

@@ -1,6 +1,7 @@
 package kontor.pekko.rule;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 final class RuleBehavior {
     private static final Progress NOTHING = new Progress(List.of(), List.of());
 
+    /** Pekko's scheduler refuses delays of about eight months. */
+    private static final Duration LONGEST_TIMER = Duration.ofDays(200);
+
     private final ActorContext<Command> context;
     private final NodeContext node;
     private final LocalShard shard;
@@ -55,6 +59,9 @@ final class RuleBehavior {
 
     /** The answer to a command that the body has sent. It must not overtake an order. */
     record Reply(Attempt attempt, int step, Outcome outcome) implements Command {}
+
+    /** The body's progress has its place in the log. */
+    record Recorded(Attempt attempt) implements Command {}
 
     /** The body has finished or suspended, or has stopped for a cancellation. */
     record BodyEnded(Attempt attempt, ShardCommand report) implements Command {}
@@ -121,6 +128,7 @@ final class RuleBehavior {
             case BodyEnded(var attempt, var report)
             when !attempt.isOver() && find(attempt) instanceof Executing one -> complete(one, report);
             case Continue(var one, var action) when find(one.attempt) != null -> action.run();
+            case Recorded(var attempt) -> attempt.recorded();
             case Look _ -> look();
             case AskIdle(var rule) -> answerIfIdle(rule);
             case Close(var ended) -> close(ended);
@@ -176,7 +184,8 @@ final class RuleBehavior {
     }
 
     private void after(Duration delay, Executing one, Runnable action) {
-        one.timer = context.scheduleOnce(delay, context.getSelf(), new Continue(one, action));
+        one.timer = context.scheduleOnce(
+                Collections.min(List.of(delay, LONGEST_TIMER)), context.getSelf(), new Continue(one, action));
     }
 
     private void after(CompletableFuture<Void> call, Executing one, Runnable action) {
