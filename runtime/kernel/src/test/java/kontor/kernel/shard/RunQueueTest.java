@@ -18,9 +18,11 @@ import kontor.kernel.model.Json;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.TransactionMove;
 import kontor.kernel.shard.Effect.Result;
 import kontor.kernel.shard.scheduling.RunMemory;
 import kontor.kernel.words.$;
@@ -139,6 +141,24 @@ class RunQueueTest {
 
         send(900, i -> "subject-" + i);
         assertThat(reasons()).containsExactly(Hold.Reason.TURN, Hold.Reason.MEMORY);
+    }
+
+    @Test
+    void orForTheTransactionOfItsPreviousAttempt() {
+        shard = ShardHarness.of(Warehouse.model(Plain.Shop.class), 2);
+        shard.submit(ShardHarness.seen("m", "tenant"));
+        var start = shard.effects(Effect.Start.class).getFirst();
+        var run = start.ticket().run().id();
+        var onBothShards = IntStream.range(0, 10).mapToObj(i -> "i" + i).toList();
+        for (var move : List.of(new TransactionMove.Begin("t", onBothShards), new TransactionMove.Commit(List.of()))) {
+            shard.tell(new ShardCommand.Transact(run, start.token(), ShardHarness.NOTHING, move));
+        }
+        shard.ends(run, new End.Unreachable("the store is down"));
+
+        shard.passes(Duration.ofMinutes(1));
+        shard.wakes(run);
+
+        assertThat(reasons()).containsExactly(Hold.Reason.TRANSACTION);
     }
 
     @Test
@@ -353,6 +373,7 @@ class RunQueueTest {
         shard.reads();
 
         assertThat(lastStarted()).isEqualTo("other");
+        assertThat(reasons()).contains(business == Plain.Shop.class ? Hold.Reason.TURN : Hold.Reason.PACE);
         workOff(17);
     }
 }

@@ -105,7 +105,7 @@ public final class RunCompletion {
                 // not complete.
                 var failed = answers(loaded) ? null : RowFailures.of(loaded.steps);
                 if (failed == null && loaded.hasUndos() && EachPage.isJoint(loaded.message)) {
-                    hold(loaded, value, now, out);
+                    awaitParent(loaded, value, now, out);
                 } else {
                     end(loaded, failed == null ? Transition.COMPLETE : Transition.FAIL, failed, value, now, out);
                 }
@@ -244,7 +244,7 @@ public final class RunCompletion {
     }
 
     /** Keeps a child open that its parent may still compensate, so that the store retains its steps and its release. */
-    private void hold(LoadedRun loaded, JsonNode value, Moment now, Out out) {
+    private void awaitParent(LoadedRun loaded, JsonNode value, Moment now, Out out) {
         loaded.run = loaded.run.with(RunState.RUNNING, null, null, AWAITS_PARENT, value);
         runs.suspendAs(loaded, Transition.AWAIT_PARENT, now.date().plus(Retention.FAILED), out);
         // For its gates and its page, it has completed.
