@@ -188,11 +188,12 @@ export function RunPage({ id }) {
 }
 
 /** Says what the retry of a compensated run would do about its earlier effects. */
-function OnRetry({ kept, unsure }) {
+function OnRetry({ repeated, kept, unsure }) {
   return h(
     "p",
     { class: "card in-effect" },
     "A retry begins at the top of the rule.",
+    repeated.length ? ` It repeats these effects, which count as reversed: ${repeated.join(", ")}.` : "",
     kept.length ? ` These effects were not reversed, and it does not repeat them: ${kept.join(", ")}.` : "",
     unsure.length ? ` These may not have been reversed, so choose whether it keeps or repeats them: ${unsure.join(", ")}.` : "",
   );

@@ -111,6 +111,120 @@ class SagaRetryTest {
         final Rule refunds = on($.Tally.slept.becomes(2L), _ -> tell("refund"));
     }
 
+    static final class Awkward implements Business {
+        final Rule blocks = on($.Tally.hit, hit -> {
+                    if (hit.number() == 0) {
+                        db.upsert($.Tally, "t", $.Tally.late.plus(10));
+                        undo(() -> db.update($.Tally, "t", $.Tally.slept.to(1L)));
+                    } else if (hit.number() == 1) {
+                        tell("charge");
+                        undo(() -> mail("Refund by hand"));
+                    } else if (hit.number() == 2) {
+                        mail("Order");
+                        db.upsert($.Tally, "t", $.Tally.slept.to(1L));
+                        undo(() -> {
+                            mail("Cancel the order");
+                            db.update($.Tally, "t", $.Tally.slept.to(2L));
+                        });
+                    } else if (hit.number() == 3) {
+                        send($.Tally.listened, hit);
+                        undo(() -> tell("refund"));
+                    } else {
+                        tell("audit");
+                        undo(() -> db.upsert($.Tally, "u", $.Tally.slept.to(1L)));
+                        tell("book");
+                        undo(() -> tell("cancel"));
+                    }
+                    tell("ship");
+                })
+                .retry(Retry.never());
+
+        final Rule opens = on($.Tally.dozed, _ -> {
+                    if (db.find($.Bell, "b").isEmpty()) {
+                        db.create($.Bell, new Bell("b", 10, true));
+                    } else {
+                        db.update($.Bell, "b", $.Bell.listener.plus(10));
+                    }
+                    reserve();
+                    tell("ship");
+                })
+                .retry(Retry.never());
+
+        final Rule drawsId = on($.Tally.echoed, _ -> {
+                    db.create($.Bell, new Bell(newId(), 10, true));
+                    reserve();
+                    tell("ship");
+                })
+                .retry(Retry.never());
+
+        final Rule registersOnce = on($.Tally.claimed, _ -> {
+                    if (db.find($.Bell, "b").isEmpty()) {
+                        tell("register");
+                        db.create($.Bell, new Bell("b", 10, true));
+                    }
+                    reserve();
+                    tell("ship");
+                })
+                .retry(Retry.never());
+
+        private static void mail(String subject) {
+            send($.Email.send, Email.Mail.text("ada@example.com", subject, "."));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, upsert Tally",
+        "1, call partner.tell",
+        "2, send Email.send",
+        "3, send Tally.listened",
+        "4, call partner.tell"
+    })
+    void anEffectIsInDoubtIfItsUndoHasDoneSomethingElse(long form, String action) {
+        withoutCrash(Awkward.class, stage -> {
+            stage.downFor = "ship";
+            stage.send("m", $.Tally.hit, new Tally.Hit("t", "", form));
+
+            assertItAsks(stage, "step 0 (" + action + ")");
+        });
+    }
+
+    @Test
+    void aRetryThatWouldUpdateWhatItHasCreatedAsksAlthoughAnotherEffectWasConfirmed() {
+        withoutCrash(Awkward.class, stage -> {
+            failOnce(stage, $.Tally.dozed);
+            stage.retry("m", Effects.REPEAT);
+            assertThat(stage.states("m")).containsExactly(RunState.FAILED);
+
+            stage.retry("m", Effects.KEEP);
+
+            assertThat(stage.states("m")).containsExactly(RunState.COMPLETED);
+            assertThat(await(stage.store.entity("Bell", "b")).orElseThrow().version())
+                    .isOne();
+        });
+    }
+
+    @Test
+    void anEntityIsNotKeptInPlaceOfOneWhoseNewIdTheBodyKnows() {
+        withoutCrash(Awkward.class, stage -> {
+            failOnce(stage, $.Tally.echoed);
+            stage.operate("m", Operation.RETRY);
+            stage.retry("m", Effects.KEEP);
+
+            assertThat(Objects.requireNonNull(stage.run("m").error()).detail()).contains("cannot stand for it");
+        });
+    }
+
+    @Test
+    void theCallThatHasFailedIsNotTakenForAnEarlierOneThatTheRetryLeavesOut() {
+        withoutCrash(Awkward.class, stage -> {
+            failOnce(stage, $.Tally.claimed);
+            stage.operate("m", Operation.RETRY);
+
+            assertThat(stage.accepted).containsExactly("register", "ship");
+        });
+    }
+
     private static void failOnce(FlowStage stage, Verb<Tally.Hit> verb) {
         stage.downFor = "ship";
         stage.send("m", verb, new Tally.Hit("t", "", 0));

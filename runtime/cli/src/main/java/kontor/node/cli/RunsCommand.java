@@ -188,6 +188,7 @@ final class RunsCommand extends ListingCommand {
     /** Returns what the retry of a compensated run would do about its earlier effects, each list under a title. */
     static Map<String, String> onRetry(JsonNode run) {
         var lines = new LinkedHashMap<String, String>();
+        lines.put("a retry repeats", joined(run.at("/onRetry/repeated")));
         lines.put("a retry keeps", joined(run.at("/onRetry/kept")));
         lines.put("a retry needs --effects for", joined(run.at("/onRetry/unsure")));
         lines.values().removeIf(String::isEmpty);

@@ -136,6 +136,18 @@ class SagaRetriesTest {
     }
 
     @Test
+    void aRetryOfAPausedRuleSaysWhyItIsQueuedAndKeepsItsConfirmation() {
+        var run = failed("told", "p");
+        operator.write("POST", "/rules/Club.told/pause", "");
+
+        command("retry", run, "--effects", "repeat");
+        assertThat(command("runs", run)).containsPattern("queued +.*paused");
+        operator.write("POST", "/rules/Club.told/resume", "");
+
+        assertThat(pointsAndStockAfter(run, "p")).containsExactly(20L, 0L);
+    }
+
+    @Test
     void branchesThatWereReversedWholeBeginAgainWithoutAQuestion() {
         var run = failed("forked", "c");
 

@@ -1,5 +1,6 @@
 package kontor.kernel.run;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
@@ -29,6 +30,8 @@ public final class Undo {
 
     /** In the marker of a finished compensation, the number of confirmations that concerned earlier ones. */
     private static final String CONFIRMATIONS = "confirmations";
+
+    private static final String STARTS = "starts";
 
     // After a change of code, it is unknown what the compensations would reverse.
     private static final Set<String> CODE_CHANGED =
@@ -142,15 +145,27 @@ public final class Undo {
                 begun.attempts());
     }
 
-    /** Returns the marker of a finished compensation, after which a run's confirmations so far do not count. */
+    /**
+     * Returns the marker of a finished compensation, after which a run's confirmations so far do not count.
+     *
+     * @param starts the index of the first step of each {@code undo}, in the order of their execution
+     */
     @ApiStatus.Internal
-    public static StepRecord done(StepRecord begun, int undos, int next, Instant at, RunRecord run) {
-        var marker = done(begun, undos, next, at);
+    public static StepRecord done(StepRecord begun, List<Integer> starts, int next, Instant at, RunRecord run) {
+        var marker = done(begun, starts.size(), next, at);
+        var request = (ObjectNode) marker.request();
+        starts.forEach(request.putArray(STARTS)::add);
         int confirmations = confirmations(run).size();
         if (confirmations > 0) {
-            ((ObjectNode) marker.request()).put(CONFIRMATIONS, confirmations);
+            request.put(CONFIRMATIONS, confirmations);
         }
         return marker;
+    }
+
+    /** Returns the first step of each {@code undo}. A marker of version 0.4.0 or earlier has none. */
+    @ApiStatus.Internal
+    public static List<Integer> starts(StepRecord done) {
+        return done.request().path(STARTS).valueStream().map(JsonNode::asInt).toList();
     }
 
     /** Returns the error that caused the compensation. */

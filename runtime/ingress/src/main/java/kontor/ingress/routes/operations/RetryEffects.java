@@ -27,14 +27,16 @@ import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the retry of a compensated run would do about the effects that were not reversed for certain.
+ * What the retry of a compensated run would do about its earlier effects.
  *
+ * @param reversed the effects that it repeats without asking
  * @param kept the effects that it does not repeat
  * @param unsure those that it repeats or keeps as an operator says
  * @param repeated those of its branches, rows and failed commands, which begin again as new runs
  */
-record RetryEffects(List<SagaEffect> kept, List<SagaEffect> unsure, List<SagaEffect> repeated) {
-    static final RetryEffects NONE = new RetryEffects(List.of(), List.of(), List.of());
+record RetryEffects(
+        List<SagaEffect> reversed, List<SagaEffect> kept, List<SagaEffect> unsure, List<SagaEffect> repeated) {
+    static final RetryEffects NONE = new RetryEffects(List.of(), List.of(), List.of(), List.of());
     private static final int MOST_NAMED = 10;
 
     /** Reads those of a run, and blocks meanwhile. There are none unless its retry would begin at the top. */
@@ -47,6 +49,9 @@ record RetryEffects(List<SagaEffect> kept, List<SagaEffect> unsure, List<SagaEff
         var children = new Children(store, model);
         var ofChildren = children.left(found).stream().filter(one -> !one.run().equals(run));
         return new RetryEffects(
+                own.stream()
+                        .filter(one -> one.fate() == Fate.REVERSED || one.fate() == Fate.IDEMPOTENT)
+                        .toList(),
                 own.stream().filter(one -> one.fate() == Fate.STANDS).toList(),
                 own.stream().filter(one -> one.fate() == Fate.UNSURE).toList(),
                 Stream.concat(children.unread.stream(), ofChildren).toList());

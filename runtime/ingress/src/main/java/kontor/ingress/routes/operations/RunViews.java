@@ -86,7 +86,7 @@ final class RunViews {
             @Schema("The effects that a cancelled run has left, if there are any") @Omitted @Nullable
             InEffect inEffect,
 
-            @Schema("For a compensated run, the effects that were not reversed for certain") @Omitted @Nullable
+            @Schema("For a compensated run, what a retry would do about its effects") @Omitted @Nullable
             OnRetry onRetry,
 
             @Omitted @Nullable Each each,
@@ -122,6 +122,9 @@ final class RunViews {
 
     @Schema(name = "OnRetry")
     record OnRetry(
+            @Schema("The first of those that count as reversed, which a retry repeats")
+            List<String> repeated,
+
             @Schema("The first of those that a retry does not repeat")
             List<String> kept,
 
@@ -131,6 +134,7 @@ final class RunViews {
             return effects.isEmpty()
                     ? null
                     : new OnRetry(
+                            names(effects.reversed().stream(), run),
                             names(effects.kept().stream(), run),
                             names(Stream.concat(effects.unsure().stream(), effects.repeated().stream()), run));
         }

@@ -73,10 +73,6 @@ public final class Compensations {
         carried.clear();
     }
 
-    int count() {
-        return registered.size();
-    }
-
     StepRecord marker() {
         if (marker == null) {
             throw new IllegalStateException("the run is not to be undone");
@@ -91,9 +87,10 @@ public final class Compensations {
         return marker().index() + 1;
     }
 
-    /** Runs the compensations in reverse order. */
-    void runAll() throws Exception {
+    /** Runs the compensations in reverse order, and reports the beginning of each. */
+    void runAll(Runnable beforeEach) throws Exception {
         for (var one : registered.reversed()) {
+            beforeEach.run();
             one.run();
         }
     }

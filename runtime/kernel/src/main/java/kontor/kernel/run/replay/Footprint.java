@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param startsRules whether other rules may have continued its work
  */
 record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean startsRules) {
+    private static final String FETCH = "fetch.fetch";
     private static final Set<String> READING_CONNECTORS = Set.of("ai", "keys", "rates");
     private static final Set<String> READING_CALLS = Set.of(
             "email.link",
@@ -40,6 +41,8 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
         OUTSIDE,
         /** Such as an email. */
         IRREVERSIBLE,
+        /** A person may do anything for it. */
+        TASK,
         /** Branches or rows, whose effects are in their own records. */
         CHILDREN
     }
@@ -54,10 +57,6 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
             return noun.equals(other.noun)
                     && id.equals(other.id)
                     && (field == null || other.field == null || field.equals(other.field));
-        }
-
-        boolean isIn(List<Cell> cells) {
-            return cells.stream().anyMatch(this::overlaps);
         }
 
         private boolean startsRules(Model model) {
@@ -81,13 +80,42 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
         }
         return switch (kind) {
             case CREATE, UPSERT, UPDATE, DELETE, TRY_UPDATE -> write(step, result, model);
-            case TRANSACTION ->
-                write(TransactionPart.in(step.request()).stream().flatMap(Footprint::cells), model);
+            case TRANSACTION -> write(cellsOf(kind, "", step.request()), model);
             case SEND, ASK -> message(step.target(), model);
             case CALL -> reads(step) ? null : of(Sort.OUTSIDE);
             case STEP, SQL -> of(Sort.OUTSIDE);
             case FORGET -> of(Sort.IRREVERSIBLE);
             default -> null;
+        };
+    }
+
+    /** In an {@code undo}, a request that seems to read may release something, and a task asks a person to. */
+    static @Nullable Footprint ofCompensation(StepRecord step, Model model) {
+        var footprint = of(step, model);
+        if (footprint != null
+                || !(step.outcome() instanceof Outcome.Done)
+                || !StepKind.of(step).hasEffect()) {
+            return footprint;
+        }
+        return StepKind.CALL.is(step)
+                ? (step.target().equals(FETCH) ? of(Sort.OUTSIDE) : null)
+                : StepKind.TRANSACTION.is(step) ? null : of(Sort.TASK);
+    }
+
+    /** Returns what a step is about to write. */
+    static List<Cell> cellsOf(StepKind kind, String target, JsonNode request) {
+        var parts = target.split("/", 2);
+        return switch (kind) {
+            case CREATE, UPSERT, UPDATE, DELETE, TRY_UPDATE ->
+                cells(
+                                parts[0],
+                                parts[parts.length - 1],
+                                kind == StepKind.TRY_UPDATE ? request.path("changes") : request,
+                                kind == StepKind.CREATE)
+                        .toList();
+            case TRANSACTION ->
+                TransactionPart.in(request).stream().flatMap(Footprint::cells).toList();
+            default -> List.of();
         };
     }
 
@@ -98,7 +126,7 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
     private static boolean reads(StepRecord call) {
         return READING_CONNECTORS.contains(call.target().split("\\.", 2)[0])
                 || READING_CALLS.contains(call.target())
-                || (call.target().equals("fetch.fetch")
+                || (call.target().equals(FETCH)
                         && READING_METHODS.contains(
                                 call.request().path("method").asText()));
     }
@@ -125,12 +153,10 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
         }
         // A step that stands for an earlier one has the id of that one only in its result.
         var id = result.hasNonNull("id") ? result.get("id").asText() : target[target.length - 1];
-        var value = StepKind.TRY_UPDATE.is(step) ? step.request().path("changes") : step.request();
-        return write(cells(target[0], id, value, StepKind.CREATE.is(step)), model);
+        return write(cellsOf(StepKind.of(step), target[0] + "/" + id, step.request()), model);
     }
 
-    private static @Nullable Footprint write(Stream<Cell> written, Model model) {
-        var cells = written.toList();
+    private static @Nullable Footprint write(List<Cell> cells, Model model) {
         return cells.isEmpty()
                 ? null
                 : new Footprint(
@@ -155,6 +181,14 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
                                 change.path("field").asText(),
                                 !ABSOLUTE_CHANGES.contains(change.path("kind").asText())))
                 : Stream.of(new Cell(noun, id, null, creates));
+    }
+
+    /** Of writes, only a new entity can answer another without touching it, as an entry of a ledger does. */
+    boolean isOfSameSortAs(Footprint other) {
+        return sort == other.sort
+                && sort != Sort.CHILDREN
+                && Stream.concat(cells.stream(), other.cells.stream())
+                        .allMatch(cell -> cell.field() == null && cell.adds());
     }
 
     boolean sharesNounWith(Footprint other) {

@@ -2,8 +2,10 @@ package kontor.kernel.run.replay;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.function.Predicate;
 import kontor.kernel.message.Ids;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.run.RunHost.End;
@@ -11,6 +13,8 @@ import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.Undo;
+import kontor.kernel.run.replay.Footprint.Cell;
+import kontor.kernel.run.replay.SagaEffect.Fate;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +26,14 @@ final class RetriedSaga {
     private final String run;
     private final SagaEffects earlier;
     private final StepMatch match;
+    private final Model code;
     private final @Nullable Effects confirmed;
+
+    /** The call at which the last pass has failed, if it has failed at one. */
+    private final List<StepRecord> cutOff;
+
+    /** The question with which the previous attempt has stopped; empty if it had none. */
+    private final String asked;
 
     /** What to do about a step. */
     sealed interface Decision {
@@ -36,6 +47,11 @@ final class RetriedSaga {
     private RetriedSaga(Ticket ticket, StepRecord marker, Model code) {
         this.run = ticket.run().id();
         this.earlier = SagaEffects.beforeRetry(run, ticket.steps(), code);
+        this.code = code;
+        this.cutOff = Undo.cutOff(ticket.steps());
+        this.asked = ticket.run().error() instanceof Outcome.Refused error && Code.RETRY_MAY_REPEAT.is(error.code())
+                ? error.detail()
+                : "";
         this.match = new StepMatch(code);
         this.confirmed = Undo.confirmedSince(marker, ticket.run());
     }
@@ -55,7 +71,7 @@ final class RetriedSaga {
      */
     Decision decide(
             StepKind kind, String target, JsonNode request, Predicate<StepRecord> hasArguments, int chance, int drawn) {
-        if (earlier.isEmpty() || confirmed == Effects.REPEAT_ALL) {
+        if (!kind.hasEffect() || confirmed == Effects.REPEAT_ALL) {
             return new Decision.CarryOut();
         }
         var hash = kind.hash(target, request);
@@ -66,8 +82,42 @@ final class RetriedSaga {
                 : step.target().equals(target)
                         && (step.hash().equals(hash) || match.isSameRequest(step, request))
                         && hasArguments.test(step);
-        var found = earlier.take(kind, target, isSame, drawn > 0);
-        return found == null ? new Decision.CarryOut() : decide(found.effect(), found.isSame());
+        var action = SagaEffect.action(kind, target);
+        if (earlier.remove(action, isSame) instanceof SagaEffect same) {
+            return decideSame(same);
+        }
+        if (cutOff.stream().anyMatch(step -> kind.is(step) && isSame.test(step))) {
+            return new Decision.CarryOut();
+        }
+        // With a new id, another entity may serve the same purpose.
+        var other = earlier.remove(action, step -> drawn > 0 || step.target().equals(target));
+        if (other == null) {
+            other = takeWriteOfSameData(Footprint.cellsOf(kind, target, request));
+        }
+        return other == null || other.fate() == Fate.REVERSED
+                ? new Decision.CarryOut()
+                : decideOther(other, mayStandFor(other.step(), kind, target, request, ignoresId));
+    }
+
+    // The body sees the writes that it has left, and may therefore update what it has created.
+    private @Nullable SagaEffect takeWriteOfSameData(List<Cell> cells) {
+        return earlier.unreversed()
+                .takeWhile(_ -> !cells.isEmpty())
+                .filter(one -> Footprint.of(one.step(), code) instanceof Footprint footprint
+                        && footprint.cells().stream()
+                                .anyMatch(cell -> cells.stream().anyMatch(cell::overlaps)))
+                .findFirst()
+                .map(one -> earlier.remove(one.action(), one.step()::equals))
+                .orElse(null);
+    }
+
+    /** Whether the body can go on with the result of another step. It cannot if it expects an entity under a new id. */
+    private static boolean mayStandFor(
+            StepRecord original, StepKind kind, String target, JsonNode request, boolean ignoresId) {
+        var its = StepKind.of(original);
+        return its.answer() == kind.answer()
+                && (ignoresId
+                        || its.written(original.target(), original.request()).equals(kind.written(target, request)));
     }
 
     /** Whether the creation has drawn its id itself, so that the body knows it only from the result. */
@@ -80,24 +130,37 @@ final class RetriedSaga {
         return entity.<ObjectNode>deepCopy().set("id", id);
     }
 
-    private Decision decide(SagaEffect effect, boolean isSame) {
+    private Decision decideSame(SagaEffect effect) {
         return switch (effect.fate()) {
-            case REVERSED -> new Decision.CarryOut();
-            case IDEMPOTENT -> isSame ? new Decision.CarryOut() : asConfirmed(effect, "may not have been reversed");
-            case STANDS -> isSame ? new Decision.Keep(effect.step()) : asConfirmed(effect, "was not reversed");
-            case UNSURE -> asConfirmed(effect, "may not have been reversed");
+            case REVERSED, IDEMPOTENT -> new Decision.CarryOut();
+            case STANDS -> new Decision.Keep(effect.step());
+            case UNSURE ->
+                confirmed == null
+                        ? ask(effect, " may not have been reversed. " + Effects.ADVICE)
+                        : confirmed == Effects.KEEP ? new Decision.Keep(effect.step()) : new Decision.CarryOut();
         };
     }
 
-    private Decision asConfirmed(SagaEffect effect, String state) {
-        if (confirmed == null) {
-            return new Decision.Ask(new End.Stopped(
-                    Code.RETRY_MAY_REPEAT,
-                    effect.describeTo(run) + " " + state
-                            + ", and the retry has come to that step again, perhaps with other" + " values. "
-                            + Effects.ADVICE));
+    // A confirmation counts only for what the operator was told: before the retry, or when the run stopped here.
+    private Decision decideOther(SagaEffect effect, boolean mayKeep) {
+        boolean wasAsked = asked.startsWith(effect.describeTo(run));
+        if (confirmed == Effects.REPEAT && (wasAsked || effect.fate() == Fate.UNSURE)) {
+            return new Decision.CarryOut();
         }
-        return confirmed == Effects.KEEP ? new Decision.Keep(effect.step()) : new Decision.CarryOut();
+        if (confirmed == Effects.KEEP && wasAsked && mayKeep) {
+            return new Decision.Keep(effect.step());
+        }
+        return ask(
+                effect,
+                (effect.fate() == Fate.STANDS ? " was not reversed" : " may not have been reversed")
+                        + ", and the retry has come to a similar step with other values. "
+                        + (mayKeep
+                                ? Effects.ADVICE
+                                : "The earlier step cannot stand for it, as when it has a new id. Retry with --effects repeat (HTTP: ?effects=repeat), or cancel the run with --undo"));
+    }
+
+    private Decision ask(SagaEffect effect, String question) {
+        return new Decision.Ask(new End.Stopped(Code.RETRY_MAY_REPEAT, effect.describeTo(run) + question));
     }
 
     /** Returns the request with which a step is recorded that stands for an earlier one. */

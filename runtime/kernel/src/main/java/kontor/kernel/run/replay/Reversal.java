@@ -1,8 +1,13 @@
 package kontor.kernel.run.replay;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.BiPredicate;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.kernel.model.Model;
 import kontor.kernel.run.replay.Footprint.Cell;
@@ -19,19 +24,22 @@ final class Reversal {
     private final Model model;
     private final List<Entry> effects = new ArrayList<>();
     private final List<Entry> compensation = new ArrayList<>();
-
-    /** For each {@code undo}, the number of effects before it. */
-    private final List<Integer> undos = new ArrayList<>();
+    private final List<Registration> undos = new ArrayList<>();
 
     /** The number of effects that belong to this pass. Those of earlier passes follow. */
     private int own;
 
+    /** A compensation, by the number of effects before it. One of branches belongs to none of these. */
+    private record Registration(int position, boolean isOfBranches) {}
+
     private static final class Entry {
         final SagaEffect effect;
         final Footprint footprint;
-
+        /** Null while it is not known. */
         @Nullable
         Fate fate;
+        /** For a compensating step, whether the effect that it reverses is known. */
+        boolean isPaired;
 
         Entry(SagaEffect effect, Footprint footprint) {
             this.effect = effect;
@@ -43,84 +51,114 @@ final class Reversal {
         }
     }
 
+    /** Cells by their entities. */
+    private static final class Cells {
+        private final Map<List<String>, List<Cell>> byEntity = new HashMap<>();
+
+        Cells(List<Entry> entries) {
+            entries.forEach(entry ->
+                    entry.footprint.cells().forEach(cell -> ofEntity(cell).add(cell)));
+        }
+
+        private List<Cell> ofEntity(Cell cell) {
+            return byEntity.computeIfAbsent(List.of(cell.noun(), cell.id()), _ -> new ArrayList<>());
+        }
+
+        boolean overlap(Cell cell) {
+            return ofEntity(cell).stream().anyMatch(cell::overlaps);
+        }
+
+        boolean overlap(Entry entry) {
+            return entry.footprint.cells().stream().anyMatch(this::overlap);
+        }
+
+        /** Returns whether one of these answers a write. A subtraction answers only one addition. */
+        boolean claim(Cell written) {
+            var found = ofEntity(written).stream().filter(written::overlaps).findFirst();
+            found.filter(cell -> cell.adds() && cell.field() != null && written.field() != null)
+                    .ifPresent(ofEntity(written)::remove);
+            return found.isPresent();
+        }
+    }
+
     Reversal(Model model) {
         this.model = model;
     }
 
-    void addUndo() {
-        undos.add(own);
+    void addUndo(boolean isOfBranches) {
+        undos.add(new Registration(own, isOfBranches));
     }
 
     /** Adds a step of the body. A fate other than {@link Fate#STANDS} is a doubt that this compensation does not remove. */
     void addEffect(SagaEffect effect) {
-        add(effects, effect);
+        addRemainder(effect);
         own = effects.size();
     }
 
     /** Adds an effect of an earlier pass, after all of this one. */
     void addRemainder(SagaEffect effect) {
-        add(effects, effect);
-    }
-
-    void addCompensation(SagaEffect effect) {
-        add(compensation, effect);
-    }
-
-    private void add(List<Entry> entries, SagaEffect effect) {
-        var footprint = Footprint.of(effect.step(), model);
-        if (footprint != null) {
-            entries.add(new Entry(effect, footprint));
+        if (Footprint.of(effect.step(), model) instanceof Footprint footprint) {
+            effects.add(new Entry(effect, footprint));
         }
     }
 
-    /** Returns the effects with their fates. */
-    List<SagaEffect> judge() {
-        pairWrites();
-        var written = cells(effects);
-        var unpaired = new ArrayList<>(compensation);
-        unpaired.removeIf(one -> one.footprint.cells().stream().anyMatch(cell -> cell.isIn(written)));
-        pairBesideUndos(unpaired, Footprint::sharesNounWith);
-        pairBesideUndos(unpaired, (effect, undoing) -> goesOut(effect) && goesOut(undoing));
-        var reaching = compensation.stream()
-                .map(one -> one.footprint)
-                .filter(one -> one.sort() != Sort.IRREVERSIBLE && !onlyRestores(one, written))
-                .toList();
+    void addCompensation(SagaEffect effect) {
+        if (Footprint.ofCompensation(effect.step(), model) instanceof Footprint footprint) {
+            compensation.add(new Entry(effect, footprint));
+        }
+    }
+
+    /**
+     * Returns the effects with their fates.
+     *
+     * @param starts the first step of each compensation, in the order of their execution; empty if they were not recorded
+     */
+    List<SagaEffect> judge(List<Integer> starts) {
+        var written = new Cells(effects);
+        pairByData(written);
+        boolean knowsSteps = starts.size() == undos.size();
+        var stepsByUndo =
+                compensation.stream().collect(Collectors.groupingBy(one -> knowsSteps ? undoOf(one, starts) : 0));
+        for (int undo = undos.size() - 1; undo >= 0; undo--) {
+            var steps = stepsByUndo.getOrDefault(knowsSteps ? undo : 0, List.of());
+            pairByPlace(beside(undo), steps, knowsSteps || undos.size() == 1);
+        }
+        var reaching =
+                compensation.stream().filter(one -> !onlyRestores(one, written)).toList();
+        var sorts = reaching.stream().map(one -> one.footprint.sort()).collect(Collectors.toSet());
+        var countermanded = reaching.stream()
+                .filter(one -> !one.isPaired)
+                .flatMap(one -> one.footprint.nouns().stream())
+                .collect(Collectors.toSet());
         return effects.stream()
                 .filter(entry -> !entry.is(Sort.CHILDREN))
-                .map(entry -> entry.effect.with(entry.fate == null ? fateOf(entry, reaching) : entry.fate))
+                .map(entry -> entry.effect.with(entry.fate == null ? fateOf(entry, sorts, countermanded) : entry.fate))
                 .toList();
     }
 
-    private static List<Cell> cells(List<Entry> entries) {
-        return entries.stream().flatMap(one -> one.footprint.cells().stream()).toList();
-    }
-
-    private static boolean goesOut(Footprint footprint) {
-        return footprint.sort() == Sort.MESSAGE || footprint.sort() == Sort.OUTSIDE;
+    // Compensations execute in reverse order. One without steps has the start of the next.
+    private int undoOf(Entry compensating, List<Integer> starts) {
+        int begun = -1
+                - Collections.binarySearch(
+                        starts, compensating.effect.step().index(), (start, step) -> start <= step ? -1 : 1);
+        return undos.size() - begun;
     }
 
     // --- by the data
 
-    // One subtraction answers one addition, so the writes beside an undo have the first claim.
-    private void pairWrites() {
-        var restored = cells(compensation);
-        var unclaimed = new ArrayList<>(restored);
-        var nearestFirst = Stream.concat(undos.stream().flatMap(undo -> beside(undo).stream()), effects.stream());
-        for (var entry : nearestFirst.distinct().toList()) {
-            var cells = entry.footprint.cells();
-            if (cells.stream().anyMatch(cell -> cell.isIn(restored))) {
-                var left =
-                        cells.stream().filter(cell -> !claim(cell, unclaimed)).toList();
+    private void pairByData(Cells written) {
+        compensation.forEach(one -> one.isPaired = written.overlap(one));
+        var restored = new Cells(compensation);
+        var unclaimed = new Cells(compensation);
+        var besideUndos = IntStream.range(0, undos.size()).boxed().flatMap(undo -> beside(undo).stream());
+        for (var entry : Stream.concat(besideUndos, effects.stream()).distinct().toList()) {
+            if (restored.overlap(entry)) {
+                var left = entry.footprint.cells().stream()
+                        .filter(cell -> !unclaimed.claim(cell))
+                        .toList();
                 entry.fate = left.isEmpty() ? Fate.REVERSED : doubt(left);
             }
         }
-    }
-
-    private static boolean claim(Cell written, List<Cell> unclaimed) {
-        var found = unclaimed.stream().filter(written::overlaps).findFirst();
-        found.filter(cell -> cell.adds() && cell.field() != null && written.field() != null)
-                .ifPresent(unclaimed::remove);
-        return found.isPresent();
     }
 
     private static Fate doubt(List<Cell> cells) {
@@ -131,48 +169,62 @@ final class Reversal {
 
     /** Returns the effect that an undo follows, with those of the same action before it. One that follows none is for the next ones. */
     private List<Entry> beside(int undo) {
-        int previous = undos.stream().filter(other -> other < undo).reduce(0, Math::max);
-        int next = undos.stream().filter(other -> other > undo).reduce(own, Math::min);
-        var before = effects.subList(previous, undo);
-        var nearestFirst = before.isEmpty() ? effects.subList(undo, next) : before.reversed();
+        int position = undos.get(undo).position();
+        var before = effects.subList(undo == 0 ? 0 : undos.get(undo - 1).position(), position);
+        var after = effects.subList(
+                position, undo + 1 == undos.size() ? own : undos.get(undo + 1).position());
+        var nearestFirst = before.isEmpty() ? after : before.reversed();
         return nearestFirst.stream()
-                .takeWhile(one -> one.effect
-                        .action()
-                        .equals(nearestFirst.getFirst().effect.action()))
+                .takeWhile(one -> !undos.get(undo).isOfBranches()
+                        && one.effect
+                                .action()
+                                .equals(nearestFirst.getFirst().effect.action()))
                 .toList();
     }
 
-    private void pairBesideUndos(List<Entry> unpaired, BiPredicate<Footprint, Footprint> mayReverse) {
-        for (int undo : undos.reversed()) {
-            @Nullable String action = null;
-            for (var entry : beside(undo)) {
-                var wanted = action;
-                var found = unpaired.stream()
-                        .filter(one -> entry.fate == null && mayReverse.test(entry.footprint, one.footprint))
-                        .filter(one -> wanted == null || one.effect.action().equals(wanted))
-                        .findFirst();
-                if (found.isEmpty()) {
-                    break;
-                }
-                action = found.get().effect.action();
-                unpaired.remove(found.get());
-                entry.fate = Fate.REVERSED;
-            }
+    /** Unless the steps {@code areItsOwn}, they are those of all compensations, and only a shared noun pairs them. */
+    private static void pairByPlace(List<Entry> beside, List<Entry> steps, boolean areItsOwn) {
+        var open = beside.stream().filter(entry -> entry.fate == null).toList();
+        var unpaired = steps.stream().filter(one -> !one.isPaired).toList();
+        if (open.isEmpty() || unpaired.isEmpty()) {
+            return;
         }
+        var nearest = open.getFirst().footprint;
+        var alike = unpaired.stream()
+                .filter(one -> nearest.isOfSameSortAs(one.footprint))
+                .toList();
+        var answers = alike.stream()
+                .filter(one -> nearest.sharesNounWith(one.footprint))
+                .findFirst()
+                .or(() -> alike.stream()
+                        .filter(one -> areItsOwn && (one.is(Sort.MESSAGE) || one.is(Sort.OUTSIDE)))
+                        .findFirst())
+                .map(first -> alike.stream()
+                        .filter(one -> one.effect.action().equals(first.effect.action()))
+                        .toList())
+                .orElse(List.of());
+        for (int i = 0; i < open.size(); i++) {
+            open.get(i).fate = i < answers.size()
+                    ? Fate.REVERSED
+                    : doubt(open.get(i).footprint.cells());
+        }
+        answers.stream().limit(open.size()).forEach(one -> one.isPaired = true);
     }
 
     // --- the others
 
     /** Whether a compensating step has done no more than to write data that the body had written. */
-    private static boolean onlyRestores(Footprint undoing, List<Cell> written) {
-        return !undoing.startsRules()
-                && undoing.cells().stream().anyMatch(cell -> cell.isIn(written))
-                && undoing.cells().stream().allMatch(cell -> cell.isIn(written) || !cell.adds());
+    private static boolean onlyRestores(Entry undoing, Cells written) {
+        return !undoing.footprint.startsRules()
+                && written.overlap(undoing)
+                && undoing.footprint.cells().stream().allMatch(cell -> written.overlap(cell) || !cell.adds());
     }
 
-    private static Fate fateOf(Entry entry, List<Footprint> reaching) {
-        boolean isReached = !entry.is(Sort.IRREVERSIBLE)
-                && reaching.stream().anyMatch(one -> one.sort() != Sort.OUTSIDE || !entry.is(Sort.WRITE));
+    private static Fate fateOf(Entry entry, Set<Sort> reaching, Set<String> countermanded) {
+        boolean isReached = entry.is(Sort.IRREVERSIBLE)
+                ? entry.footprint.nouns().stream().anyMatch(countermanded::contains)
+                : reaching.stream()
+                        .anyMatch(sort -> sort != Sort.IRREVERSIBLE && (sort != Sort.OUTSIDE || !entry.is(Sort.WRITE)));
         return isReached ? doubt(entry.footprint.cells()) : entry.effect.fate();
     }
 }

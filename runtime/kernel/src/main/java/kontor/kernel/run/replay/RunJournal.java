@@ -270,7 +270,7 @@ public final class RunJournal {
     private StepRecord addCopy(StepRecord done, JsonNode noted) {
         var copy = new StepRecord(
                 index,
-                done.kind(),
+                kind.word(),
                 target,
                 hash,
                 noted,
@@ -726,13 +726,14 @@ public final class RunJournal {
         next = compensations.begin();
         skipped = next;
         chance += CHANCES / 2;
+        var starts = new ArrayList<Integer>();
         AttemptBody all = () -> {
-            compensations.runAll();
+            compensations.runAll(() -> starts.add(next));
             return Json.of(null);
         };
         var end = all.ended(false, host.provisions().secrets());
         if (end instanceof End.Returned) {
-            unrecordedSteps.add(Undo.done(compensations.marker(), compensations.count(), next, host.clock(), run));
+            unrecordedSteps.add(Undo.done(compensations.marker(), starts, next, host.clock(), run));
             finish(new End.Undone(Undo.error(compensations.marker())));
         }
         finish(end);

@@ -1,9 +1,12 @@
 package kontor.kernel.run.replay;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kontor.kernel.model.Model;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
@@ -16,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * them by what they do, and not by their indexes.
  */
 public final class SagaEffects {
-    private final List<SagaEffect> unmatched;
+    /** By their actions, each list in the order of the steps. */
+    private final Map<String, List<SagaEffect>> unmatched = new LinkedHashMap<>();
 
-    /** An earlier effect in whose place a step is taken, and whether it had the same values. */
-    record Match(SagaEffect effect, boolean isSame) {}
-
-    private SagaEffects(List<SagaEffect> effects) {
-        this.unmatched = new ArrayList<>(effects);
+    SagaEffects(List<SagaEffect> effects) {
+        effects.forEach(effect -> unmatched
+                .computeIfAbsent(effect.action(), _ -> new ArrayList<>())
+                .add(effect));
     }
 
     /** Returns those of a run's own steps, up to its last compensation. */
@@ -72,16 +75,16 @@ public final class SagaEffects {
             compensates |= StepKind.UNDONE.is(step) || StepKind.UNDOING.is(step);
             if (compensates) {
                 reversal.addCompensation(effect);
-            } else if (StepKind.UNDO.is(step)) {
-                reversal.addUndo();
+            } else if (StepKind.of(step).registersUndo()) {
+                reversal.addUndo(StepKind.UNDO_BRANCHES.is(step));
             } else {
                 reversal.addEffect(effect);
                 started.apply(step).forEach(reversal::addEffect);
                 remainder.remove(effect.action(), one -> isSameOrKept(one, step));
             }
         }
-        remainder.unmatched.stream().filter(one -> one.fate() != Fate.REVERSED).forEach(reversal::addRemainder);
-        return reversal.judge();
+        remainder.unreversed().forEach(reversal::addRemainder);
+        return reversal.judge(Undo.lastDone(pass) instanceof StepRecord marker ? Undo.starts(marker) : List.of());
     }
 
     // A step that was kept has the start of its original. The hash of own code covers only its name.
@@ -90,30 +93,19 @@ public final class SagaEffects {
                 && (earlier.hash().equals(step.hash()) || earlier.startedAt().equals(step.startedAt()));
     }
 
-    boolean isEmpty() {
-        return unmatched.isEmpty();
+    /** Returns those that no step has matched, and that were not reversed for certain. */
+    Stream<SagaEffect> unreversed() {
+        return unmatched.values().stream().flatMap(List::stream).filter(one -> one.fate() != Fate.REVERSED);
     }
 
-    /**
-     * Returns the effect in whose place a step is taken, or null if the step is new. Each effect is matched once.
-     *
-     * @param byChance whether the body has drawn ids, so that the step's entity may be a new one for the same purpose
-     */
+    /** Matches the first effect of an action that passes a test. Returns null if there is none. */
     @Nullable
-    Match take(StepKind kind, String target, Predicate<StepRecord> isSame, boolean byChance) {
-        var action = SagaEffect.action(kind, target);
-        var same = remove(action, isSame);
-        var found = same != null
-                ? same
-                : remove(action, one -> byChance || one.target().equals(target));
-        return found == null ? null : new Match(found, same != null);
-    }
-
-    private @Nullable SagaEffect remove(String action, Predicate<StepRecord> test) {
-        for (int i = 0; i < unmatched.size(); i++) {
-            if (unmatched.get(i).action().equals(action)
-                    && test.test(unmatched.get(i).step())) {
-                return unmatched.remove(i);
+    SagaEffect remove(String action, Predicate<StepRecord> test) {
+        for (var effects = unmatched.getOrDefault(action, List.of()).iterator(); effects.hasNext(); ) {
+            var effect = effects.next();
+            if (test.test(effect.step())) {
+                effects.remove();
+                return effect;
             }
         }
         return null;
