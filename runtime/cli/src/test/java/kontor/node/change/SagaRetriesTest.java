@@ -120,14 +120,14 @@ class SagaRetriesTest {
         var run = failed("told", "b");
 
         assertThat(command("runs", run)).containsSubsequence("a retry needs --effects for", "step 0 (update Member)");
-        assertThat(command("retry", run)).contains("KON-5112", "step 0 (update Member)");
+        assertThat(command("retry", run)).contains("KON-1412", "step 0 (update Member)");
         assertThat(command("retry", run, "--effects", "skip")).contains("expected keep, repeat or repeat-all");
         var job = operator.write("POST", "/jobs?operation=retry&rule=Club.told", "");
         var skipped = await(
                 () -> operator.get("/jobs/" + job.path("id").asText() + "/skipped")
                         .path("items"),
                 items -> !items.isEmpty());
-        assertThat(skipped.toString()).contains(run, "KON-5112", "step 0 (update Member)");
+        assertThat(skipped.toString()).contains(run, "KON-1412", "step 0 (update Member)");
         await(() -> operator.get("/jobs/" + job.path("id").asText()), one -> one.hasNonNull("endedAt"));
 
         command("retry", "--rule", "Club.told", "--effects", "keep", "--yes");
@@ -160,7 +160,7 @@ class SagaRetriesTest {
     void theEffectsOfBranchesCanOnlyBeRepeatedAndOnlyOnRequest() {
         var run = failed("forked", "earns");
 
-        assertThat(command("retry", run, "--effects", "keep")).contains("KON-5112", "(update Member) of run ");
+        assertThat(command("retry", run, "--effects", "keep")).contains("KON-1412", "(update Member) of run ");
         command("retry", run, "--effects", "repeat");
 
         assertThat(pointsAndStockAfter(run, "earns")).containsExactly(40L, 2L);

@@ -185,11 +185,15 @@ class UndoTest {
                 .as("the body's id, its message, the undo's id")
                 .hasSize(3)
                 .contains("r1.0");
-        assertThat(seen).hasSize(2).contains("r1.4").doesNotContainAnyElementsOf(first);
+        assertThat(seen)
+                .as("a new id, and the message that nothing has reversed")
+                .hasSize(2)
+                .endsWith("r1.0");
+        assertThat(first).doesNotContain(seen.getFirst());
         failsForGood();
         host.attempt(body);
         assertThat(host.end()).isEqualTo(new End.Undone(FAILED));
-        assertThat(seen).hasSize(5).doesNotContainAnyElementsOf(first);
+        assertThat(seen).hasSize(5).filteredOn(first::contains).containsOnly("r1.0");
     }
 
     @Test
@@ -258,11 +262,7 @@ class UndoTest {
         assertThat(seen).containsExactly("row i7");
 
         assertThat(child.attempt(body))
-                .containsExactly(
-                        "read Item/i7",
-                        "record [6 row done]",
-                        "entity Item/i7",
-                        "record [7 upsert done, 8 undo done]",
-                        "finish []");
+                .as("its retry, which keeps the write that the undo has not touched")
+                .containsExactly("read Item/i7", "record [6 row done, 7 upsert done, 8 undo done]", "finish []");
     }
 }

@@ -86,7 +86,7 @@ record RetryEffects(
     }
 
     private static KontorException refusal(String detail) {
-        return new KontorException(Code.RETRY_MAY_REPEAT, detail);
+        return new KontorException(Code.RETRY_UNCONFIRMED, detail);
     }
 
     private static String names(List<SagaEffect> effects, RunRecord run) {

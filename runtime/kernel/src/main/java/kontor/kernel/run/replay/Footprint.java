@@ -3,6 +3,7 @@ package kontor.kernel.run.replay;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.kernel.entity.TransactionPart;
 import kontor.kernel.message.Outcome;
@@ -21,15 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean startsRules) {
     private static final String FETCH = "fetch.fetch";
-    private static final Set<String> READING_CONNECTORS = Set.of("ai", "keys", "rates");
-    private static final Set<String> READING_CALLS = Set.of(
-            "email.link",
-            "fetch.download",
-            "stripe.accountStatus",
-            "stripe.createAccountLink",
-            "stripe.hasPaymentMethod",
-            "stripe.paymentStatus",
-            "stripe.refundStatus");
+    private static final Pattern READING_CALLS =
+            Pattern.compile("(ai|keys|rates)\\..*|\\w+\\.(download|link|\\w+Link|\\w+Status|has[A-Z]\\w*)");
     private static final Set<String> READING_METHODS = Set.of("GET", "HEAD");
     private static final Set<String> IRREVERSIBLE_NOUNS = Set.of("Analytics", "Email", "Slack");
     private static final Set<String> ABSOLUTE_CHANGES = Set.of("set", "clear");
@@ -124,8 +118,7 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
     }
 
     private static boolean reads(StepRecord call) {
-        return READING_CONNECTORS.contains(call.target().split("\\.", 2)[0])
-                || READING_CALLS.contains(call.target())
+        return READING_CALLS.matcher(call.target()).matches()
                 || (call.target().equals(FETCH)
                         && READING_METHODS.contains(
                                 call.request().path("method").asText()));

@@ -8,12 +8,11 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import kontor.kernel.port.Store.Due;
-import kontor.kernel.shard.scheduling.RunQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs and delayed messages of a shard that are due and have not been read or sent, oldest first. A run has its place only while it is
- * read. After that its rule and subject are known, and the {@link RunQueue} paces it without holding up the others.
+ * read. After that its rule and subject are known, and the {@code RunQueue} paces it without holding up the others.
  */
 public final class DueWork {
     /** Up to this many windows of due work are not a flood. */
