@@ -48,6 +48,9 @@ class JobsTest {
     private static final Set<String> REPAIRED = ConcurrentHashMap.newKeySet();
     private static final List<String> HEARD = new CopyOnWriteArrayList<>();
 
+    private static final String SIGNUP_OF_ADA = """
+            {"type":"Customer.signup","data":{"id":"ada","email":"a@example.com","name":"Ada","company":"c"}}""";
+
     public static final class Outage implements Business {
         final Rule sync = on(
                         $.Customer.signup,
@@ -154,9 +157,7 @@ class JobsTest {
     void aRunSaysWhyItIsQueuedAndAJobCancelsItsQueueWithoutStartingAnyRun(@TempDir Path folder) {
         try (var node = TestNode.start(folder, Map.of(), Sellers.class)) {
             var client = new Client(node.url());
-            var signup = """
-                    {"type":"Customer.signup","data":{"id":"ada","email":"a@example.com","name":"Ada","company":"c"}}""";
-            IntStream.range(0, 21).forEach(_ -> client.post("/events", signup));
+            IntStream.range(0, 21).forEach(_ -> client.post("/events", SIGNUP_OF_ADA));
             awaitRuns(client, "sleeping", 1);
             var last = "/runs/" + runs(client, "state=waiting").at("/0/id").asText();
             var queued = client.get(last).json();
@@ -172,12 +173,15 @@ class JobsTest {
                     .filteredOn(run ->
                             !client.get("/runs/" + run).json().path("steps").isEmpty())
                     .hasSize(1);
-            client.post("/events", signup);
+            client.post("/events", SIGNUP_OF_ADA);
             awaitRuns(client, "sleeping", 1);
         }
     }
 
     static final class Later {
+        private static final String SIGNUP_OF_ADA = """
+            {"type":"Customer.signup","data":{"id":"ada","email":"a@example.com","name":"Ada","company":"c"}}""";
+
         public static final class Outage implements Business {
             @Was("sync")
             final Rule push = on($.Customer.signup, _ -> {});
@@ -269,6 +273,45 @@ class JobsTest {
             Client.eventually(() -> client.get(job), _ -> Related.CALLS.get() >= 2 * 11);
             awaitRuns(client, "failed", 30);
             assertThat(Related.CALLS).hasValue(2 * 11);
+        }
+    }
+
+    @Test
+    void aPurgeCancelsTheQueueOfAnEntityWithoutStartingAnyRun(@TempDir Path folder) {
+        try (var node = TestNode.start(folder, Map.of(), Sellers.class)) {
+            var client = new Client(node.url());
+            client.post("/db/Customer", """
+                    {"id":"ada","email":"a@example.com","name":"Ada","company":"c"}""");
+            IntStream.range(0, 21).forEach(_ -> client.post("/events", SIGNUP_OF_ADA));
+            awaitRuns(client, "sleeping", 1);
+
+            client.post("/purge/Customer?all=true&cancelRuns=true", "");
+
+            awaitRuns(client, "cancelled", 21);
+            assertThat(runs(client, "state=cancelled").findValuesAsText("id"))
+                    .filteredOn(run ->
+                            !client.get("/runs/" + run).json().path("steps").isEmpty())
+                    .hasSize(1);
+        }
+    }
+
+    public static final class Collected implements Business {
+        final Rule pay = onBatch($.Customer.signup, _ -> step("pay", _ -> {})).batch(5, days(1));
+    }
+
+    @Test
+    void aJobThatCancelsWithUndoAlsoEndsTheBatchesThatHaveNotBegun(@TempDir Path folder) {
+        try (var node = TestNode.start(folder, Map.of(), Collected.class)) {
+            var client = new Client(node.url());
+            client.post("/rules/Collected.pay/pause", "");
+            IntStream.range(0, 12).forEach(_ -> client.post("/events", SIGNUP_OF_ADA));
+
+            var job = start(client, "operation=undo&rule=Collected.pay");
+            await(client, job, one -> one.hasNonNull("endedAt"));
+            client.post("/rules/Collected.pay/resume", "");
+
+            assertThat(client.get(job + "/skipped").json().path("items")).isEmpty();
+            awaitRuns(client, "cancelled", 12);
         }
     }
 

@@ -18,8 +18,10 @@ import kontor.kernel.port.Store.RunWithSteps;
 import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.Doubts;
+import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.replay.Lineup;
 import kontor.kernel.shard.EachPage;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -87,7 +89,8 @@ record JobItems(Queries store, RunBranches branches, InstantSource clock, RunJob
         }
         var later = found.run().operations().stream().skip(item.operations()).toList();
         if (!later.isEmpty()) {
-            return later.stream().anyMatch(one -> one.asked() == request.operation())
+            return later.stream()
+                            .anyMatch(one -> one.asked() == request.operation() || one.asked() == operationFor(found))
                     ? null
                     : "it has had another operation since it was selected";
         }
@@ -100,20 +103,43 @@ record JobItems(Queries store, RunBranches branches, InstantSource clock, RunJob
         if (clock.instant().isAfter(deadline)) {
             throw new KontorException(Code.NODE_UNAVAILABLE, "the job's lease is about to end");
         }
+        var operation = operationFor(found);
         try {
-            branches.operateWhole(targetOf(found.run()), request.operation(), request.by(), request.effects());
+            branches.operateWhole(targetOf(found.run(), operation), operation, request.by(), request.effects());
             return null;
         } catch (KontorException e) {
             if (Code.statusOf(e.code()) >= 500) {
                 throw e;
             }
+            // Another cancellation may just have put it into a batch.
+            if (Futures.await(store.run(item.run()))
+                    .filter(now -> operation == Operation.UNDO && operationFor(now) != operation)
+                    .isPresent()) {
+                return apply(item, deadline);
+            }
             return e.code() + " " + e.getMessage();
         }
     }
 
+    /** A batch cannot be cancelled with undo. One that has not begun needs none, and would execute if the job skipped it. */
+    private Operation operationFor(RunWithSteps found) {
+        if (request.operation() != Operation.UNDO || !BatchSteps.isInBatch(found.steps())) {
+            return request.operation();
+        }
+        var leader = Stream.ofNullable(BatchSteps.leaderOf(found.steps()))
+                .flatMap(one -> Futures.await(store.run(one.run())).stream())
+                .findFirst()
+                .orElse(found);
+        boolean hasBegun = leader.steps().size() > 1
+                || !Lineup.of(leader.steps().getFirst()).after().isEmpty()
+                || leader.run().phase() == RunPhase.EXECUTING
+                || leader.run().wasInterrupted();
+        return hasBegun ? Operation.UNDO : Operation.CANCEL;
+    }
+
     /** A member would pass the operation on to its batch only later, and by then the next member may have repeated it. */
-    private String targetOf(RunRecord run) {
-        return request.operation() == Operation.CANCEL || run.endedWithItsPerson()
+    private String targetOf(RunRecord run, Operation operation) {
+        return operation == Operation.CANCEL || run.endedWithItsPerson()
                 ? run.id()
                 : batchOf(run)
                         .map(RunWithSteps::run)

@@ -1,5 +1,6 @@
 package kontor.ingress.routes.operations;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import kontor.kernel.job.RunJob;
@@ -9,6 +10,7 @@ import kontor.kernel.purge.MatchingRows;
 import kontor.kernel.purge.PurgeHost;
 import kontor.kernel.purge.RowPurge;
 import kontor.kernel.purge.UnfinishedRuns;
+import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
@@ -18,6 +20,12 @@ import kontor.sdk.spi.Code;
 record PurgeItems(RowPurge purge, RunBranches branches, RunJob job, boolean cancels) {
     /** Such a long stretch without a match is worth a stored position. */
     private static final int MOST_EMPTY_PAGES = 100;
+
+    /** Each cancellation frees a turn or a permit, which a run that is still to be cancelled would use. */
+    private static final Comparator<RunRecord> LAST_IN_LINE_FIRST = Comparator.comparing(
+                    (RunRecord run) -> run.phase() == RunPhase.QUEUED || run.phase() == RunPhase.GATED)
+            .thenComparing(RunRecord::startedAt)
+            .reversed();
 
     /** Refused if a release has removed the noun, or a field of the condition. */
     static PurgeItems of(PurgeHost host, UnfinishedRuns runs, RunBranches branches, RunJob job, RunJob.Purge asked) {
@@ -48,9 +56,10 @@ record PurgeItems(RowPurge purge, RunBranches branches, RunJob job, boolean canc
     }
 
     private void cancelRunsAbout(String id) {
-        for (var run : cancels
+        var runs = cancels
                 ? RowPurge.runsAbout(purge.rows(), purge.runs(), id, one -> branches.isAbout(one, id))
-                : List.<RunRecord>of()) {
+                : List.<RunRecord>of();
+        for (var run : runs.stream().sorted(LAST_IN_LINE_FIRST).toList()) {
             try {
                 if (!run.isCancelling()) {
                     branches.operateWhole(
