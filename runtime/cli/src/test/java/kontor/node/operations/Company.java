@@ -38,6 +38,7 @@ final class Company implements AutoCloseable {
     private int persons;
     private Path destination;
     private boolean hasLeftEmbedded;
+    private boolean wasRestored;
 
     Company(Path folder, PostgresServer server, boolean startsOnPostgres, RandomGenerator random) throws Exception {
         this.folder = folder;
@@ -202,6 +203,7 @@ final class Company implements AutoCloseable {
                 Files.createTempDirectory(folder, "lost").resolve("files"));
         production = production.emptied();
         production.succeeds("restore");
+        wasRestored = true;
         desk = production.start().resumed();
         // Unlike an erasure, a purge does not reach backups.
         members.putAll(purged);
@@ -212,8 +214,9 @@ final class Company implements AutoCloseable {
 
     private void move() throws Exception {
         var settings = production.settings();
-        // The manual asks for a new destination. A node insists on it only if another embedded store has used this one.
-        if (isOnPostgres() && hasLeftEmbedded) {
+        // The manual asks for a new destination. A node insists on it only if another embedded store has used this one,
+        // and a backup of PostgreSQL only if the store is not the original.
+        if (isOnPostgres() ? hasLeftEmbedded : wasRestored) {
             destination = Files.createTempDirectory(folder, "backup");
             settings += "kontor.backup.to = \"%s\"\n".formatted(destination);
         }
