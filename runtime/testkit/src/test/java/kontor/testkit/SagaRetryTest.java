@@ -126,6 +126,9 @@ class SagaRetryTest {
                             mail("Cancel the order");
                             db.update($.Tally, "t", $.Tally.slept.to(2L));
                         });
+                    } else if (hit.number() == 5) {
+                        db.upsert($.Tally, "t", $.Tally.late.minus(100));
+                        undo(() -> db.update($.Tally, "t", $.Tally.late.plus(80)));
                     } else if (hit.number() == 3) {
                         send($.Tally.listened, hit);
                         undo(() -> tell("refund"));
@@ -178,7 +181,8 @@ class SagaRetryTest {
         "1, call partner.tell",
         "2, send Email.send",
         "3, send Tally.listened",
-        "4, call partner.tell"
+        "4, call partner.tell",
+        "5, upsert Tally"
     })
     void anEffectIsInDoubtIfItsUndoHasDoneSomethingElse(long form, String action) {
         withoutCrash(Awkward.class, stage -> {

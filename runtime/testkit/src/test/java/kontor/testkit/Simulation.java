@@ -23,10 +23,12 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.Branches;
+import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
@@ -265,7 +267,7 @@ final class Simulation implements Witness {
             if (operation == Operation.WAKE) {
                 woken.add(run.id());
             }
-            node.operate(run.id(), operation);
+            node.operate(run.id(), new OperationRecord(operation, null, node.now()).confirming(Gateway.Effects.REPEAT));
         }
     }
 

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init") // Set before the first test.
 class SagaRetriesTest {
     private static final String RULES = """
+            import kontor.sdk.builtin.Payment;
+            import kontor.sdk.builtin.Refund;
             public final class Club implements Business {
                 record Token(@Secret @Nullable String value) {}
                 static void earn(String id) { db.update($.Member, id, $.Member.points.plus(10)); }
@@ -54,6 +56,12 @@ class SagaRetriesTest {
                     reserve(m.id());
                     send($.Member.order, new Member.Order(m.id()));
                 }).retry(Retry.never());
+                final Rule paid = on($.Member.paid, m -> {
+                    send($.Payment.process, new Payment.Process(m.id(), "ada@example.com", money("20")));
+                    next($.Payment.succeeded, about(m.id()), days(1));
+                    undo(() -> send($.Refund.process, new Refund.Process(null, m.id(), money("20"))));
+                    ship(m.id());
+                }).retry(Retry.never());
                 final Rule order = on($.Member.order, m -> {
                     earn(m.id());
                     ship(m.id());
@@ -64,14 +72,15 @@ class SagaRetriesTest {
     @TempDir
     static Path folder;
 
+    private static Sources club;
     private static Stage stage;
     private static Operator operator;
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
-        var club = Sources.of("club", "Club").type("club.Member", """
+        club = Sources.of("club", "Club").type("club.Member", """
                         @Noun public record Member(String id, long points, long reserved, boolean open) {
-                            @Verb({"plain", "told", "held", "released", "forked", "asked"}) public record Job(String id) {}
+                            @Verb({"plain", "told", "held", "released", "forked", "asked", "paid"}) public record Job(String id) {}
                             @Verb(value = "order", reply = Order.class) public record Order(String id) {}
                         }""").type("club.Club", RULES);
         stage = new Stage(folder, club.jar(folder), "kontor.shards = 8");
@@ -145,6 +154,34 @@ class SagaRetriesTest {
         operator.write("POST", "/rules/Club.told/resume", "");
 
         assertThat(pointsAndStockAfter(run, "p")).containsExactly(20L, 0L);
+    }
+
+    @Test
+    void aRefundedOrderIsNotShippedAsIfItWereChargedAgain() {
+        var run = failed("paid", "e");
+        assertThat(operator.get("/runs/" + run).at("/onRetry/kept/0").asText()).contains("next Payment.succeeded");
+
+        operator.write("POST", "/runs/" + run + "/retry", "");
+
+        var stopped = await(
+                () -> operator.get("/runs/" + run),
+                one -> one.at("/error/code").asText().equals("KON-5112"));
+        assertThat(stopped.at("/error/detail").asText()).contains("send Payment.process", "only once");
+    }
+
+    @Test
+    void aStepThatTheFixHasRenamedIsNotRepeatedUnasked() {
+        var run = failed("plain", "f");
+        stage.deploy(club.edit("\"login\"", "\"sign in\"").jar(folder));
+
+        command("retry", run, "--newest");
+        await(
+                () -> operator.get("/runs/" + run),
+                one -> one.at("/error/code").asText().equals("KON-5112"));
+        command("retry", run, "--effects", "keep");
+
+        assertThat(pointsAndStockAfter(run, "f")).containsExactly(10L, 1L);
+        stage.deploy(club.jar(folder));
     }
 
     @Test

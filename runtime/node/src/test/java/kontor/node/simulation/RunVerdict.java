@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.RunState;
@@ -83,7 +84,8 @@ final class RunVerdict {
     }
 
     /**
-     * The manual names two repetitions. The retry of a run that was compensated starts its body again, with the steps that have no undo.
+     * The manual names two repetitions. The retry of a run that was compensated starts its rows, its branches and a failed command again, for which
+     * the API asks for a confirmation.
      * A batch that has lost a message makes a call that had no answer under a new key, since its list is another, and sends a
      * command that was refused again.
      */
@@ -91,12 +93,17 @@ final class RunVerdict {
         var steps = outcomes.stepsFor(work);
         long starts = 1 + steps.stream().filter(StepKind.UNDONE::is).count();
         long lists = steps.stream().filter(StepKind.PAYLOADS::is).count();
+        var startsRuns = kind == Step.Kind.EACH
+                || kind == Step.Kind.ALL
+                || (kind == Step.Kind.ASK
+                        && steps.stream()
+                                .anyMatch(step -> StepKind.ASK.is(step) && !(step.outcome() instanceof Outcome.Done)));
         var isRefusedCommand =
                 kind == Step.Kind.ASK && partners.refuses(work.job().tag());
         return isRefusedCommand
                         || partners.leftUnanswered(Rules.effect(work.job().tag(), label))
                 ? Math.max(starts, lists)
-                : starts;
+                : startsRuns ? starts : 1;
     }
 
     private void completed(Work work) {
@@ -138,7 +145,7 @@ final class RunVerdict {
     }
 
     private void failed(Work work) {
-        if (work.endedWith(Code.BATCH_MAY_REPEAT)) {
+        if (work.endedWith(Code.BATCH_MAY_REPEAT) || work.endedWith(Code.RETRY_MAY_REPEAT)) {
             return;
         }
         if (isErased(work)) {

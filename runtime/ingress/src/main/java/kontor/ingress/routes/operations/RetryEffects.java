@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kontor.kernel.Names;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * What the retry of a compensated run would do about its earlier effects.
  *
  * @param reversed the effects that it repeats without asking
- * @param kept the effects that it does not repeat
+ * @param kept the effects that it does not repeat, and the waits that get their events again
  * @param unsure those that it repeats or keeps as an operator says
  * @param repeated those of its branches, rows and failed commands, which begin again as new runs
  */
@@ -52,9 +53,19 @@ record RetryEffects(
                 own.stream()
                         .filter(one -> one.fate() == Fate.REVERSED || one.fate() == Fate.IDEMPOTENT)
                         .toList(),
-                own.stream().filter(one -> one.fate() == Fate.STANDS).toList(),
+                Stream.concat(own.stream().filter(one -> one.fate() == Fate.STANDS), answeredWaits(found))
+                        .toList(),
                 own.stream().filter(one -> one.fate() == Fate.UNSURE).toList(),
                 Stream.concat(children.unread.stream(), ofChildren).toList());
+    }
+
+    // A wait counts the events since the start of its run, so it takes the same one again.
+    private static Stream<SagaEffect> answeredWaits(RunWithSteps found) {
+        var before = found.steps().subList(0, found.steps().lastIndexOf(Undo.lastDone(found.steps())));
+        return Undo.unreversed(before).stream()
+                .filter(step -> StepKind.NEXT.is(step) && !step.target().equals(Names.TASK_COMPLETED))
+                .filter(step -> step.outcome() instanceof Outcome.Done(var event) && !event.isNull())
+                .map(step -> new SagaEffect(found.run().id(), step, Fate.STANDS));
     }
 
     static boolean mayBeRetried(RunRecord run) {

@@ -100,7 +100,7 @@ public final class ArgumentCheck {
     }
 
     // The name of an SQL step begins with its data source.
-    private static String written(StepKind kind, String name) {
+    static String written(StepKind kind, String name) {
         return kind == StepKind.STEP ? name : name.substring(name.indexOf('.') + 1);
     }
 

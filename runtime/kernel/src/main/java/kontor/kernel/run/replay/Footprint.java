@@ -1,6 +1,7 @@
 package kontor.kernel.run.replay;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -35,8 +36,8 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
         OUTSIDE,
         /** Such as an email. */
         IRREVERSIBLE,
-        /** A person may do anything for it. */
-        TASK,
+        /** In a compensation: a task, or a request that may only read. It may have reversed anything, or nothing. */
+        UNCLEAR,
         /** Branches or rows, whose effects are in their own records. */
         CHILDREN
     }
@@ -45,12 +46,25 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
      * A field of an entity, or the whole entity if the field is null.
      *
      * @param adds whether the same change has a further effect when it is made again
+     * @param amount the number that it adds; null for any other change
      */
-    record Cell(String noun, String id, @Nullable String field, boolean adds) {
+    record Cell(
+            String noun,
+            String id,
+            @Nullable String field,
+            boolean adds,
+            @Nullable BigDecimal amount) {
         boolean overlaps(Cell other) {
             return noun.equals(other.noun)
                     && id.equals(other.id)
                     && (field == null || other.field == null || field.equals(other.field));
+        }
+
+        /** Whether both add numbers that do not cancel out. */
+        boolean leavesRestOf(Cell other) {
+            return amount != null
+                    && other.amount != null
+                    && amount.add(other.amount).signum() != 0;
         }
 
         private boolean startsRules(Model model) {
@@ -91,9 +105,9 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
                 || !StepKind.of(step).hasEffect()) {
             return footprint;
         }
-        return StepKind.CALL.is(step)
-                ? (step.target().equals(FETCH) ? of(Sort.OUTSIDE) : null)
-                : StepKind.TRANSACTION.is(step) ? null : of(Sort.TASK);
+        boolean onlyReads = StepKind.TRANSACTION.is(step)
+                || (StepKind.CALL.is(step) && !step.target().equals(FETCH));
+        return onlyReads ? null : of(Sort.UNCLEAR);
     }
 
     /** Returns what a step is about to write. */
@@ -172,8 +186,11 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
                                 noun,
                                 id,
                                 change.path("field").asText(),
-                                !ABSOLUTE_CHANGES.contains(change.path("kind").asText())))
-                : Stream.of(new Cell(noun, id, null, creates));
+                                !ABSOLUTE_CHANGES.contains(change.path("kind").asText()),
+                                change.path("kind").asText().equals("add")
+                                        ? change.path("value").decimalValue()
+                                        : null))
+                : Stream.of(new Cell(noun, id, null, creates, null));
     }
 
     /** Of writes, only a new entity can answer another without touching it, as an entry of a ledger does. */

@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.StepKind;
@@ -24,6 +25,7 @@ final class RetriedSaga {
     static final String ORIGINAL = "original";
 
     private final String run;
+    private final String rule;
     private final SagaEffects earlier;
     private final StepMatch match;
     private final Model code;
@@ -44,9 +46,10 @@ final class RetriedSaga {
         record Ask(End end) implements Decision {}
     }
 
-    private RetriedSaga(Ticket ticket, StepRecord marker, Model code) {
+    private RetriedSaga(Ticket ticket, String rule, StepRecord marker, Model code) {
         this.run = ticket.run().id();
         this.earlier = SagaEffects.beforeRetry(run, ticket.steps(), code);
+        this.rule = rule;
         this.code = code;
         this.cutOff = Undo.cutOff(ticket.steps());
         this.asked = ticket.run().error() instanceof Outcome.Refused error && Code.RETRY_MAY_REPEAT.is(error.code())
@@ -57,9 +60,9 @@ final class RetriedSaga {
     }
 
     /** Returns null for a run that has never been compensated. */
-    static @Nullable RetriedSaga of(Ticket ticket, Model code) {
+    static @Nullable RetriedSaga of(Ticket ticket, String rule, Model code) {
         var marker = Undo.lastDone(ticket.steps());
-        return marker == null ? null : new RetriedSaga(ticket, marker, code);
+        return marker == null ? null : new RetriedSaga(ticket, rule, marker, code);
     }
 
     /**
@@ -92,23 +95,39 @@ final class RetriedSaga {
         // With a new id, another entity may serve the same purpose.
         var other = earlier.remove(action, step -> drawn > 0 || step.target().equals(target));
         if (other == null) {
-            other = takeWriteOfSameData(Footprint.cellsOf(kind, target, request));
+            other = kind.isOwnCode()
+                    ? takeRenamed(kind)
+                    : takeWriteOfSameData(Footprint.cellsOf(kind, target, request));
         }
+        // A message or call may carry a new id or token, which its receiver would then never get.
+        boolean mayCarryNew = drawn > 0 && kind.written(target, request).isEmpty();
         return other == null || other.fate() == Fate.REVERSED
                 ? new Decision.CarryOut()
-                : decideOther(other, mayStandFor(other.step(), kind, target, request, ignoresId));
+                : decideOther(other, !mayCarryNew && mayStandFor(other.step(), kind, target, request, ignoresId));
+    }
+
+    private @Nullable SagaEffect takeRenamed(StepKind kind) {
+        return takeFirst(one -> kind.is(one.step())
+                && code.analysis()
+                        .bodiesOf(rule, ArgumentCheck.written(kind, one.step().target()))
+                        .isEmpty());
+    }
+
+    private @Nullable SagaEffect takeFirst(Predicate<SagaEffect> test) {
+        return earlier.unreversed()
+                .filter(test)
+                .findFirst()
+                .map(one -> earlier.remove(one.action(), one.step()::equals))
+                .orElse(null);
     }
 
     // The body sees the writes that it has left, and may therefore update what it has created.
     private @Nullable SagaEffect takeWriteOfSameData(List<Cell> cells) {
-        return earlier.unreversed()
-                .takeWhile(_ -> !cells.isEmpty())
-                .filter(one -> Footprint.of(one.step(), code) instanceof Footprint footprint
+        return cells.isEmpty()
+                ? null
+                : takeFirst(one -> Footprint.of(one.step(), code) instanceof Footprint footprint
                         && footprint.cells().stream()
-                                .anyMatch(cell -> cells.stream().anyMatch(cell::overlaps)))
-                .findFirst()
-                .map(one -> earlier.remove(one.action(), one.step()::equals))
-                .orElse(null);
+                                .anyMatch(cell -> cells.stream().anyMatch(cell::overlaps)));
     }
 
     /** Whether the body can go on with the result of another step. It cannot if it expects an entity under a new id. */
@@ -132,7 +151,13 @@ final class RetriedSaga {
 
     private Decision decideSame(SagaEffect effect) {
         return switch (effect.fate()) {
-            case REVERSED, IDEMPOTENT -> new Decision.CarryOut();
+            case REVERSED ->
+                isCarriedOutOnce(effect.step()) && !(confirmed == Effects.REPEAT && wasAsked(effect))
+                        ? ask(
+                                effect,
+                                " was reversed, but Kontor carries out such a request only once for its ids, so a repetition may have no effect. Cancel the run with --undo and send a new request, or retry with --effects repeat (HTTP: ?effects=repeat)")
+                        : new Decision.CarryOut();
+            case IDEMPOTENT -> new Decision.CarryOut();
             case STANDS -> new Decision.Keep(effect.step());
             case UNSURE ->
                 confirmed == null
@@ -141,9 +166,21 @@ final class RetriedSaga {
         };
     }
 
+    // As an order is charged once, also after its refund.
+    private boolean isCarriedOutOnce(StepRecord step) {
+        return Footprint.of(step, code) instanceof Footprint footprint
+                && footprint.sort() == Footprint.Sort.MESSAGE
+                && code.verb(step.target()) instanceof VerbModel verb
+                && verb.shape().isBuiltIn();
+    }
+
+    private boolean wasAsked(SagaEffect effect) {
+        return asked.startsWith(effect.describeTo(run));
+    }
+
     // A confirmation counts only for what the operator was told: before the retry, or when the run stopped here.
     private Decision decideOther(SagaEffect effect, boolean mayKeep) {
-        boolean wasAsked = asked.startsWith(effect.describeTo(run));
+        boolean wasAsked = wasAsked(effect);
         if (confirmed == Effects.REPEAT && (wasAsked || effect.fate() == Fate.UNSURE)) {
             return new Decision.CarryOut();
         }
@@ -156,7 +193,7 @@ final class RetriedSaga {
                         + ", and the retry has come to a similar step with other values. "
                         + (mayKeep
                                 ? Effects.ADVICE
-                                : "The earlier step cannot stand for it, as when it has a new id. Retry with --effects repeat (HTTP: ?effects=repeat), or cancel the run with --undo"));
+                                : "The earlier step cannot stand for it, because this one may have a new id or token. Retry with --effects repeat (HTTP: ?effects=repeat), or cancel the run with --undo"));
     }
 
     private Decision ask(SagaEffect effect, String question) {

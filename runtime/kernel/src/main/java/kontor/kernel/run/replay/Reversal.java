@@ -72,9 +72,11 @@ final class Reversal {
             return entry.footprint.cells().stream().anyMatch(this::overlap);
         }
 
-        /** Returns whether one of these answers a write. A subtraction answers only one addition. */
+        /** Returns whether one of these answers a write. A subtraction answers only one addition, of its own amount. */
         boolean claim(Cell written) {
-            var found = ofEntity(written).stream().filter(written::overlaps).findFirst();
+            var found = ofEntity(written).stream()
+                    .filter(cell -> written.overlaps(cell) && !written.leavesRestOf(cell))
+                    .findFirst();
             found.filter(cell -> cell.adds() && cell.field() != null && written.field() != null)
                     .ifPresent(ofEntity(written)::remove);
             return found.isPresent();

@@ -114,7 +114,7 @@ public final class RunJournal {
         this.windDown = new WindDown(ticket, host);
         this.levels = levels;
         this.compensations = new Compensations(ticket.steps());
-        this.retried = RetriedSaga.of(ticket, code);
+        this.retried = RetriedSaga.of(ticket, rule, code);
         this.personal = new PersonalSteps(ticket, levels, host);
         this.secrets = new KeptSecrets(host, levels, personal, lostSecrets);
         levels.prefix().forEach(step -> recorded.put(step.index(), step));
