@@ -167,6 +167,9 @@ class SagaRetriesTest {
                 () -> operator.get("/runs/" + run),
                 one -> one.at("/error/code").asText().equals("KON-5112"));
         assertThat(stopped.at("/error/detail").asText()).contains("send Payment.process", "only once");
+
+        command("retry", run, "--effects", "repeat");
+        operator.awaitState(run, "completed");
     }
 
     @Test

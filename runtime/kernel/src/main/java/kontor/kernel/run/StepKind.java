@@ -192,6 +192,12 @@ public enum StepKind {
         return this == STEP || this == SQL || this == SQL_QUERY;
     }
 
+    /** Returns the name that the author has given to a step of own code. The target of an SQL step begins with its data source. */
+    @ApiStatus.Internal
+    public String authorsName(String target) {
+        return this == STEP ? target : target.substring(target.indexOf('.') + 1);
+    }
+
     /** Whether the step works outside the node, at least once and under an idempotency key. */
     public boolean callsOutside() {
         return this == CALL || isOwnCode();

@@ -96,18 +96,13 @@ public final class ArgumentCheck {
                 && (recorded == null
                         ? journal.drawn() == 0
                         : recorded.drawn() == journal.drawn() && recorded.sites() <= 1)
-                && code.analysis().takesOnce(rule.name(), written(kind, step.target()));
-    }
-
-    // The name of an SQL step begins with its data source.
-    static String written(StepKind kind, String name) {
-        return kind == StepKind.STEP ? name : name.substring(name.indexOf('.') + 1);
+                && code.analysis().takesOnce(rule.name(), kind.authorsName(step.target()));
     }
 
     private StepArguments of(StepKind kind, String name, CapturedValues captured, Object body) {
         var values = captured.of(body);
 
-        var named = code.analysis().bodiesOf(rule.name(), kind.isOwnCode() ? written(kind, name) : kind + "()");
+        var named = code.analysis().bodiesOf(rule.name(), kind.isOwnCode() ? kind.authorsName(name) : kind + "()");
         return new StepArguments(
                 journal.drawn(),
                 named.size(),

@@ -24,6 +24,10 @@ final class RetriedSaga {
     /** The note of a step of own code that stands for an earlier one. It has the index under which the result's secrets are kept. */
     static final String ORIGINAL = "original";
 
+    private static final String ONLY_ONCE =
+            " is a request that Kontor carries out only once for its ids, so its repetition may"
+                    + " have no effect. Cancel the run with --undo and send a new request, or retry with --effects repeat (HTTP: ?effects=repeat)";
+
     private final String run;
     private final String rule;
     private final SagaEffects earlier;
@@ -101,15 +105,18 @@ final class RetriedSaga {
         }
         // A message or call may carry a new id or token, which its receiver would then never get.
         boolean mayCarryNew = drawn > 0 && kind.written(target, request).isEmpty();
-        return other == null || other.fate() == Fate.REVERSED
-                ? new Decision.CarryOut()
+        if (other == null || (other.fate() == Fate.REVERSED && drawn > 0)) {
+            return new Decision.CarryOut();
+        }
+        return other.fate() == Fate.REVERSED
+                ? repeat(other)
                 : decideOther(other, !mayCarryNew && mayStandFor(other.step(), kind, target, request, ignoresId));
     }
 
     private @Nullable SagaEffect takeRenamed(StepKind kind) {
         return takeFirst(one -> kind.is(one.step())
                 && code.analysis()
-                        .bodiesOf(rule, ArgumentCheck.written(kind, one.step().target()))
+                        .bodiesOf(rule, kind.authorsName(one.step().target()))
                         .isEmpty());
     }
 
@@ -151,27 +158,24 @@ final class RetriedSaga {
 
     private Decision decideSame(SagaEffect effect) {
         return switch (effect.fate()) {
-            case REVERSED ->
-                isCarriedOutOnce(effect.step()) && !(confirmed == Effects.REPEAT && wasAsked(effect))
-                        ? ask(
-                                effect,
-                                " was reversed, but Kontor carries out such a request only once for its ids, so a repetition may have no effect. Cancel the run with --undo and send a new request, or retry with --effects repeat (HTTP: ?effects=repeat)")
-                        : new Decision.CarryOut();
-            case IDEMPOTENT -> new Decision.CarryOut();
+            case REVERSED, IDEMPOTENT -> repeat(effect);
             case STANDS -> new Decision.Keep(effect.step());
             case UNSURE ->
                 confirmed == null
                         ? ask(effect, " may not have been reversed. " + Effects.ADVICE)
-                        : confirmed == Effects.KEEP ? new Decision.Keep(effect.step()) : new Decision.CarryOut();
+                        : confirmed == Effects.KEEP ? new Decision.Keep(effect.step()) : repeat(effect);
         };
     }
 
-    // As an order is charged once, also after its refund.
-    private boolean isCarriedOutOnce(StepRecord step) {
-        return Footprint.of(step, code) instanceof Footprint footprint
+    // An order is charged only once, also after its refund. The rule would take the earlier success for a new one.
+    private Decision repeat(SagaEffect effect) {
+        boolean isCarriedOutOnce = Footprint.of(effect.step(), code) instanceof Footprint footprint
                 && footprint.sort() == Footprint.Sort.MESSAGE
-                && code.verb(step.target()) instanceof VerbModel verb
+                && code.verb(effect.step().target()) instanceof VerbModel verb
                 && verb.shape().isBuiltIn();
+        return !isCarriedOutOnce || (confirmed == Effects.REPEAT && wasAsked(effect) && asked.endsWith(ONLY_ONCE))
+                ? new Decision.CarryOut()
+                : ask(effect, ONLY_ONCE);
     }
 
     private boolean wasAsked(SagaEffect effect) {
