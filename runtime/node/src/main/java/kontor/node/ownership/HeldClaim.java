@@ -10,6 +10,7 @@ import kontor.node.ownership.Claim.Standing;
 import kontor.node.restore.Identity;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,7 @@ final class HeldClaim implements AutoCloseable {
     private final CompletableFuture<Boolean> answered = new CompletableFuture<>();
     private final CompletableFuture<Standing> decided = new CompletableFuture<>();
     private volatile Seen seen = new Seen(Standing.UNDECIDED, 0);
+    private volatile @Nullable Thread looking;
 
     HeldClaim(Claim claim, Supplier<Identity> identity) {
         this.claim = claim;
@@ -59,7 +61,7 @@ final class HeldClaim implements AutoCloseable {
     /** Runs a check that may refuse the start, and then keeps looking at the marker. Calls {@code afterLook} after each look. */
     void start(Runnable check, Runnable afterLook) {
         // A virtual thread would wait behind the runs.
-        Thread.ofPlatform().daemon().name("storage-owner").start(() -> {
+        looking = Thread.ofPlatform().daemon().name("storage-owner").start(() -> {
             begin(check);
             do {
                 try {
@@ -142,8 +144,16 @@ final class HeldClaim implements AutoCloseable {
         }
     }
 
+    /** Waits briefly for a look under way, which would otherwise write its marker after the node has stopped. */
     @Override
     public void close() {
         closed.countDown();
+        try {
+            if (looking instanceof Thread thread && !thread.join(ANSWER)) {
+                LOG.debug("the last look at {} has not ended", title());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }
