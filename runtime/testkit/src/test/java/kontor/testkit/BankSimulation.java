@@ -19,7 +19,9 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Lineage;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.run.OperationRecord;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
 import kontor.sdk.words.Event;
@@ -174,9 +176,9 @@ final class BankSimulation {
     private void operate() {
         var runs = join(store.runs(null, null, 6, null)).items();
         if (!runs.isEmpty()) {
-            node.operate(
-                    runs.get(random.nextInt(runs.size())).id(),
-                    Operation.values()[random.nextInt(Operation.values().length)]);
+            var run = runs.get(random.nextInt(runs.size()));
+            var operation = Operation.values()[random.nextInt(Operation.values().length)];
+            node.operate(run.id(), new OperationRecord(operation, null, node.now()).confirming(Gateway.Effects.REPEAT));
         }
     }
 }

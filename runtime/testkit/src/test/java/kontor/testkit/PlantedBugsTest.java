@@ -78,8 +78,10 @@ class PlantedBugsTest {
         STAMP_OF_THE_WALL_CLOCK("message/LogicalClock", "last.plusNanos(1)", "wall"),
         SAGA_VISIT_LOST_IN_A_CRASH("shard/children/PageVisits", "open(visiting, out);", ""),
         SAGA_THAT_DOES_NOT_WAIT(
-                "shard/lifecycle/HeldRuns", "visit.tried.add(run.id());", "visits.done(run.id(), visit, now, out);"),
-        SAGA_FAILURE_THAT_IS_NOT_REPORTED("shard/lifecycle/HeldRuns", "undo.failed() + 1", "undo.failed()"),
+                "shard/lifecycle/JointUndoRuns",
+                "visit.tried.add(run.id());",
+                "visits.done(run.id(), visit, now, out);"),
+        SAGA_FAILURE_THAT_IS_NOT_REPORTED("shard/lifecycle/JointUndoRuns", "undo.failed() + 1", "undo.failed()"),
         SAGA_WITH_ITS_FIRST_PAGE_ONLY("shard/children/EachSteps", "2 * next + 1", "1");
 
         final String file;
