@@ -26,6 +26,7 @@
     <module>runtime/kernel</module>
     <module>runtime/files</module>
     <module>runtime/tables</module>
+    <module>runtime/templates</module>
     <module>runtime/virtual</module>
     <module>runtime/store</module>
     <module>runtime/store-personal</module>
@@ -169,6 +170,11 @@
       <dependency>
         <groupId>kontor</groupId>
         <artifactId>kontor-tables</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kontor</groupId>
+        <artifactId>kontor-templates</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

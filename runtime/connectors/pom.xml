@@ -54,8 +54,8 @@
       <artifactId>HikariCP</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.pebbletemplates</groupId>
-      <artifactId>pebble</artifactId>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-templates</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.langchain4j</groupId>

@@ -57,6 +57,16 @@
       <artifactId>kontor-virtual</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Its classes are copied too, because it is not published. They need Pebble. -->
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-templates</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.pebbletemplates</groupId>
+      <artifactId>pebble</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -98,6 +108,7 @@
               <target>
                 <copy todir="${project.build.outputDirectory}">
                   <fileset dir="${project.basedir}/../virtual/target/classes" />
+                  <fileset dir="${project.basedir}/../templates/target/classes" />
                 </copy>
               </target>
             </configuration>

@@ -1,4 +1,6 @@
+@KontorEdition(2)
 @Vocabulary
 package my.template;
 
+import kontor.sdk.KontorEdition;
 import kontor.sdk.Vocabulary;

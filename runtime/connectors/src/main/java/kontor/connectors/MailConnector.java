@@ -1,8 +1,6 @@
 package kontor.connectors;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
@@ -16,6 +14,7 @@ import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Email;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.TaskNotice;
+import kontor.templates.MailTemplates;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -123,12 +122,7 @@ public final class MailConnector implements Connector {
         checkUnsubscribe(mail.unsubscribe());
         var state = server == null ? Delivery.State.HELD : Delivery.State.QUEUED;
         if (mail.template() != null) {
-            var data = new HashMap<String, @Nullable Object>(mail.data() == null ? Map.of() : mail.data());
-            if (mail.unsubscribeFrom() != null) {
-                // A template that shows the link must also work on a node that has none.
-                data.putIfAbsent("listUnsubscribe", null);
-            }
-            var rendered = templates.render(mail.template(), data);
+            var rendered = templates.render(mail.template(), MailTemplates.dataOf(mail));
             var subject = mail.subject() == null ? rendered.subject() : mail.subject();
             return new Composed(subject, rendered.text(), rendered.html(), state);
         }

@@ -1,18 +1,10 @@
 package kontor.connectors;
 
-import io.pebbletemplates.pebble.PebbleEngine;
-import io.pebbletemplates.pebble.error.AttributeNotFoundException;
-import io.pebbletemplates.pebble.error.PebbleException;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
+import kontor.templates.MailTemplates;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,13 +22,7 @@ import org.jspecify.annotations.Nullable;
  * {@code data} as JSON, and the filters {@code day}, {@code time} and {@code money}.
  */
 public final class Templates implements Renderer {
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
-    // Far above any sensible mail; a template that loops must not fill the memory.
-    private static final int MAX_CHARACTERS = 1_000_000;
-
-    private final TemplateFiles files;
-    private final PebbleEngine plain;
-    private final PebbleEngine html;
+    private final MailTemplates templates;
 
     /**
      * Creates the templates of some businesses.
@@ -45,14 +31,12 @@ public final class Templates implements Renderer {
      * @param folder a folder whose files take precedence, or null
      */
     public Templates(List<ClassLoader> businesses, @Nullable Path folder) {
-        this(businesses, folder, TemplateFiles::utf8);
+        this(businesses, folder, MailTemplates::utf8);
     }
 
     /** Creates the templates with a decoder for encodings other than UTF-8. */
     public Templates(List<ClassLoader> businesses, @Nullable Path folder, Decoder decoder) {
-        this.files = new TemplateFiles(businesses, folder, decoder);
-        this.plain = engine(files, false);
-        this.html = engine(files, true);
+        this.templates = new MailTemplates(businesses, folder, decoder::text);
     }
 
     /** Decodes a file's bytes. */
@@ -69,20 +53,7 @@ public final class Templates implements Renderer {
      * @param text the plain part
      * @param html the HTML part, null when the template has none
      */
-    public record Rendered(
-            String subject, String text, @Nullable String html) {}
-
-    private static PebbleEngine engine(TemplateFiles files, boolean escaping) {
-        return new PebbleEngine.Builder()
-                .loader(files)
-                .extension(new TemplateFilters())
-                .autoEscaping(escaping)
-                .strictVariables(true)
-                .newLineTrimming(false)
-                .maxRenderedSize(MAX_CHARACTERS)
-                .defaultLocale(Locale.ENGLISH)
-                .build();
-    }
+    public record Rendered(String subject, String text, @Nullable String html) {}
 
     /**
      * Renders a template. Refused with KON-4101 (no such template), KON-4102 (it uses a value that the data lacks), KON-4103 (it
@@ -90,55 +61,7 @@ public final class Templates implements Renderer {
      */
     @Override
     public Rendered render(String template, Map<String, ?> data) {
-        if (!NAME.matcher(template).matches()) {
-            throw new KontorException(
-                    Code.NO_TEMPLATE,
-                    "'" + template + "' is not a template name; expected letters, digits, _ and -, as 'trial-ending'");
-        }
-        var text = template + ".txt";
-        var markup = template + ".html";
-        files.require(template, text);
-        var subject = part(plain, template, TemplateFiles.subjectOf(text), data);
-        var body = part(plain, template, TemplateFiles.bodyOf(text), data);
-        var rich = files.resourceExists(markup) ? part(html, template, markup, data) : null;
-        return new Rendered(subject.strip().replaceAll("\\s+", " "), body.strip() + "\n", rich);
-    }
-
-    private static String part(PebbleEngine engine, String template, String part, Map<String, ?> data) {
-        var locale = locale(template, data);
-        var out = new StringWriter();
-        try {
-            engine.getTemplate(part).evaluate(out, new LinkedHashMap<>(data), locale);
-            return out.toString();
-        } catch (AttributeNotFoundException e) {
-            throw new KontorException(
-                    Code.TEMPLATE_VALUE_MISSING,
-                    "template '" + template + "', " + line(e) + ": there is no '" + e.getAttributeName()
-                            + "'; the mail's data has " + names(data),
-                    e);
-        } catch (PebbleException | IOException e) {
-            throw new KontorException(
-                    Code.INVALID_TEMPLATE, "template '" + template + "' cannot be rendered: " + e.getMessage(), e);
-        }
-    }
-
-    // For Pebble's own filters, such as numberformat.
-    private static Locale locale(String template, Map<String, ?> data) {
-        try {
-            return MailReader.of(data.get(TemplateFilters.LOCALE), null).language();
-        } catch (IllegalArgumentException e) {
-            throw new KontorException(
-                    Code.INVALID_TEMPLATE, "template '" + template + "' cannot be rendered: " + e.getMessage(), e);
-        }
-    }
-
-    private static String line(PebbleException e) {
-        return TemplateFiles.fileOf(e.getFileName()) + " line " + e.getLineNumber();
-    }
-
-    private static String names(Map<String, ?> data) {
-        return data.isEmpty()
-                ? "nothing"
-                : String.join(", ", data.keySet().stream().sorted().toList());
+        var mail = templates.render(template, data);
+        return new Rendered(mail.subject(), mail.text(), mail.html());
     }
 }

@@ -56,8 +56,9 @@ class ArchitectureTest {
             Map.entry("kontor.store", List.of("kontor.files", "kontor.kernel", "kontor.sdk")),
             Map.entry("kontor.pekko", List.of("kontor.kernel", "kontor.sdk")),
             Map.entry("kontor.ingress", List.of("kontor.node.transfer", "kontor.files", "kontor.kernel", "kontor.sdk")),
-            Map.entry("kontor.connectors", List.of("kontor.files", "kontor.kernel", "kontor.sdk")),
-            Map.entry("kontor.testkit", List.of("kontor.virtual", "kontor.kernel", "kontor.sdk")),
+            Map.entry("kontor.templates", List.of("kontor.kernel", "kontor.sdk")),
+            Map.entry("kontor.connectors", List.of("kontor.templates", "kontor.files", "kontor.kernel", "kontor.sdk")),
+            Map.entry("kontor.testkit", List.of("kontor.templates", "kontor.virtual", "kontor.kernel", "kontor.sdk")),
             Map.entry("kontor.examples", List.of("kontor.sdk")),
             Map.entry("kontor.node", List.of("kontor")));
 
@@ -111,13 +112,10 @@ class ArchitectureTest {
     Stream<DynamicTest> everyModuleHasCodeThatTheseTestsSee() {
         return ARROWS.keySet().stream()
                 .sorted()
-                .map(module -> DynamicTest.dynamicTest(
-                        module,
-                        () -> assertThat(kontor)
-                                .as("classes of %s on the class path of runtime/dist", module)
-                                .anyMatch(
-                                        type -> resideInAPackage(module + "..").test(type)
-                                                && !type.getSimpleName().equals("package-info"))));
+                .map(module -> DynamicTest.dynamicTest(module, () -> assertThat(kontor)
+                        .as("classes of %s on the class path of runtime/dist", module)
+                        .anyMatch(type -> resideInAPackage(module + "..").test(type)
+                                && !type.getSimpleName().equals("package-info"))));
     }
 
     @TestFactory

@@ -4,6 +4,9 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** The stored names that a lower layer has to recognise, though their meaning is defined in a higher one. Internal. */
 public final class Names {
+    /** The rule that carries out the writes over HTTP. */
+    public static final String WRITE_RULE = "Kontor.write";
+
     /** The type of the message that carries a write over HTTP. */
     public static final String WRITE = "kontor.write";
 

@@ -20,9 +20,10 @@ class BillingBoundaryTest {
 
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?\\*/|(?m)^ *//[^\\n]*");
 
-    private static final String KNOWN = """
-            AddedComponents Admission BillingWrites BuiltInRows CheckThenAct CheckoutWords Entities Flow HttpWrite Impersonal
-            IssuedInvoices JournalName MethodKey Model Names NumberingWords PaymentWrites ReconciliationWords StripeCheckout
+    private static final String KNOWN =
+            """
+            AddedComponents Admission BillingWrites BuiltInRows CheckoutWords Entities Flow HttpWrite Impersonal
+            IssuedInvoices JournalName MethodKey Model Names NumberingWords PaymentWrites ReconciliationWords SdkCalls StripeCheckout
             StripeRecords WaitScan WaitSteps
             """;
 

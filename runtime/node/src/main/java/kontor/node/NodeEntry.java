@@ -11,6 +11,7 @@ import kontor.ingress.HttpPort;
 import kontor.ingress.access.Keys;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.FieldMigration;
+import kontor.kernel.model.Guarantees;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Embedder;
 import kontor.node.config.NodeConfig;
@@ -21,6 +22,7 @@ import kontor.pekko.ClusterSettings;
 import kontor.pekko.EarlySystem;
 import kontor.pekko.Joining;
 import kontor.sdk.KontorException;
+import kontor.sdk.Policy;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,7 @@ final class NodeEntry implements AutoCloseable {
 
     private static final String DATA = "store";
     private static final String MIGRATIONS = "migrations";
+    private static final String EDITIONS = "editions";
 
     private final SharedSettings shared;
     private final HttpPort port;
@@ -66,6 +69,7 @@ final class NodeEntry implements AutoCloseable {
         var data = Ids.hash(Timelines.storeOf(store.plain()), identity.owner());
         joining.announce(DATA, data);
         joining.announce(MIGRATIONS, "known");
+        joining.announce(EDITIONS, "known");
         joining.join();
         requireSameData(data);
         requireUpgrade(model, joining.others());
@@ -75,27 +79,34 @@ final class NodeEntry implements AutoCloseable {
         }
     }
 
-    /** Refuses a release that a member before version 0.4.0 could not follow. */
+    /** Refuses a release that a member with an older version could not follow. */
     static void requireUpgrade(Model model, List<Announcement> others) {
         // An older node would go on writing during the fill, and then could not load the release.
         if (model.nouns().stream()
                 .anyMatch(noun -> !FieldMigration.all(noun.shape()).isEmpty())) {
-            requireUpgrade("a migration", others);
+            requireUpgrade("a migration", MIGRATIONS, "0.4.0", others);
         }
         // On Cassandra, an older node would write rows without the keys by which queries then look for them.
         if (model.nouns().stream()
                 .anyMatch(noun -> !noun.shape().isBuiltIn() && !noun.indexedBy().isEmpty())) {
-            requireUpgrade("an @IndexedBy", others);
+            requireUpgrade("an @IndexedBy", MIGRATIONS, "0.4.0", others);
+        }
+        // An older node would ignore the annotation.
+        if (model.rules().stream()
+                        .anyMatch(rule -> !rule.options().guarantees().equals(Guarantees.NONE)
+                                || !rule.options().declined().equals(Guarantees.NONE))
+                || model.policies().values().stream().anyMatch(Policy::isNarrow)) {
+            requireUpgrade("edition 2 or a guarantee of it", EDITIONS, "0.5.0", others);
         }
     }
 
-    private static void requireUpgrade(String feature, List<Announcement> others) {
+    private static void requireUpgrade(String feature, String setting, String version, List<Announcement> others) {
         for (var other : others) {
-            if (!other.settings().containsKey(MIGRATIONS)) {
+            if (!other.settings().containsKey(setting)) {
                 throw new KontorException(
                         Code.SETTINGS_CONFLICT,
-                        "this release has " + feature + ", and " + other.address()
-                                + " runs a version of Kontor before 0.4.0. Upgrade all nodes with the previous release first");
+                        "this release has " + feature + ", and " + other.address() + " runs a version of Kontor before "
+                                + version + ". Upgrade all nodes with the previous release first");
             }
         }
     }

@@ -38,6 +38,7 @@ final class SystemConfig {
                 MessageMatcher.ROLE,
                 Bundles.ROLE,
                 PekkoRunHost.TRANSACTIONS_ROLE,
+                PekkoRunHost.EDITIONS_ROLE,
                 CommitSurvey.ROLE,
                 BatchRoom.ROLE,
                 LocalGateway.ROLE));

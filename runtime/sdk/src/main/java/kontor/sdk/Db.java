@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import kontor.sdk.spi.Aggregate;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
@@ -93,6 +94,17 @@ public final class Db {
     }
 
     /**
+     * Replaces an entity by a function of it, and returns its new state. No other write can come between the read and the change:
+     * {@code db.modify($.Debtor, id, debtor -> new Debtor(id, Math.max(0, debtor.owed() - cents)))}.
+     *
+     * <p>The function is called again if the entity has changed meanwhile, so it must only compute (KON-2542), and must keep the id
+     * (KON-2422). Refused (KON-2404) if there is no such entity.
+     */
+    public <E> E modify(Noun<E> noun, String id, UnaryOperator<E> change) {
+        return Run.current().modify(noun, id, change);
+    }
+
+    /**
      * Changes up to 500 entities in one serializable transaction: all changes happen, or none.
      *
      * <pre>{@code
@@ -102,7 +114,7 @@ public final class Db {
      * });
      * }</pre>
      *
-     * <p>The body only collects conditions and changes, and must not read, send or call anything (KON-2542). If an entity
+     * <p>The body only collects conditions and changes, reads with {@link Transaction#get}, and must take no other step (KON-2542). If an entity
      * refuses its part, nothing is changed, and a {@link TransactionRefusedException} names the entity and the reason. A transaction
      * waits for others that use the same entities; it is never refused because of them.
      */
@@ -222,6 +234,14 @@ public final class Db {
 
         private Transaction(TransactionWrites writes) {
             this.writes = writes;
+        }
+
+        /**
+         * Reads an entity as part of the transaction, with the changes that the body has added so far. The body is executed again if the
+         * entity changes before the commit. The transaction is refused (KON-2417) if there is no such entity.
+         */
+        public <E> E get(Noun<E> noun, String id) {
+            return writes.get(noun, id);
         }
 
         /** Requires that an entity exists (KON-2417), and includes it in the result. */

@@ -168,7 +168,7 @@ public final class Do {
     }
 
     /**
-     * Waits for the next event that meets the condition and passes the test, and returns its payload. An event that
+     * Waits for the next event that meets the condition and passes the test, and returns its payload. In edition 1, an event that
      * fails the test reaches no later wait of the run, unless you use {@link kontor.sdk.words.WaitFilter#keepingOthers}.
      */
     public static <P> P next(Event<P> event, Condition<?> condition, Test<P> test) {
@@ -259,9 +259,17 @@ public final class Do {
 
     // --- time
 
-    /** Returns the run's own time: when it began, or when it last woke. The value is the same on every replay. */
+    /**
+     * Returns the run's own time: when it began, or when it continued after a wait. With {@link Rule.Guarantee#CURRENT_TIME}, a queue, a pause
+     * and a retry count as waits. The value is the same on every replay.
+     */
     public static Instant now() {
         return Run.current().now();
+    }
+
+    /** Returns the time at which the run's message was accepted, or that of its tick. Unlike {@link #now()}, it never moves. */
+    public static Instant messageTime() {
+        return Run.current().messageTime();
     }
 
     /** Returns {@link #now()} plus the duration. */

@@ -31,10 +31,16 @@ import org.jspecify.annotations.Nullable;
 public sealed class Policy {
     private final @Nullable String role;
     private final List<PolicyClause> clauses;
+    private final boolean isNarrow;
 
     private Policy(@Nullable String role, List<PolicyClause> clauses) {
+        this(role, clauses, false);
+    }
+
+    private Policy(@Nullable String role, List<PolicyClause> clauses, boolean isNarrow) {
         this.role = role;
         this.clauses = clauses;
+        this.isNarrow = isNarrow;
     }
 
     private Policy(Policy before, PolicyClause next) {
@@ -99,6 +105,18 @@ public sealed class Policy {
     @ApiStatus.Internal
     public List<PolicyClause> clauses() {
         return clauses;
+    }
+
+    /** Returns a copy whose grants have the narrower meaning wherever their author has chosen neither. */
+    @ApiStatus.Internal
+    public Policy narrowed() {
+        return new Policy(role, clauses, true);
+    }
+
+    /** Whether it has been {@linkplain #narrowed narrowed}. */
+    @ApiStatus.Internal
+    public boolean isNarrow() {
+        return isNarrow;
     }
 
     /** A policy whose last {@code reads}, {@code writes} or {@code creates} can be restricted. */

@@ -2,7 +2,10 @@ package kontor.sdk;
 
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Body;
 import kontor.sdk.Lambdas.KeyFunction;
@@ -11,6 +14,7 @@ import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
 import kontor.sdk.words.Schedule;
 import kontor.sdk.words.Source;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +24,45 @@ import org.jspecify.annotations.Nullable;
 public abstract sealed class Rule {
     private Retry retry = Retry.DEFAULT;
     private @Nullable Duration timeout;
+    private final Map<Guarantee, Boolean> choices = new EnumMap<>(Guarantee.class);
 
     private Rule() {}
+
+    /** A behaviour that every rule has in {@linkplain KontorEdition edition 2}, and that it must ask for in edition 1. */
+    public enum Guarantee {
+        /** The messages about one subject are handled in order by all rules of the business, also through retries. */
+        SUBJECT_ORDER,
+        /** A write that would overwrite a change which the run has not read is computed again, or else refused (KON-2420). */
+        NO_LOST_UPDATES,
+        /** {@link Do#now} is the present after a queue, a pause or a retry. */
+        CURRENT_TIME,
+        /** An event that the predicate of a wait rejects stays available to later waits. */
+        KEEP_REJECTED_EVENTS,
+        /** The completed branches of {@code all} and {@code first} are compensated together with their parent. */
+        UNDO_BRANCHES,
+        /** {@code all} and {@code first} return only when the branches that they have stopped have compensated. */
+        AWAIT_STOPPED_BRANCHES,
+        /** If the branches of a {@code first} wait for events that have already arrived, the earliest event wins. */
+        EARLIEST_EVENT_WINS,
+        /** {@code each} throws after its last row if a row has failed or was refused (KON-5150). */
+        EACH_THROWS,
+        /** A schedule's next tick starts while its previous run only sleeps or waits for events. */
+        TICKS_WHILE_WAITING,
+        /** A release is refused if it adds a primitive field without a default or a migration to a noun that the rule uses. */
+        NO_INVENTED_ZEROS
+    }
+
+    /** Returns the guarantees that the author has turned on or off for this rule. */
+    @ApiStatus.Internal
+    public final Map<Guarantee, Boolean> choices() {
+        return Collections.unmodifiableMap(choices);
+    }
+
+    void choose(boolean isOn, Guarantee... guarantees) {
+        for (var guarantee : guarantees) {
+            choices.put(guarantee, isOn);
+        }
+    }
 
     /** Returns the retry policy. */
     public final Retry retry() {
@@ -101,6 +142,18 @@ public abstract sealed class Rule {
             return this;
         }
 
+        /** Gives the rule these guarantees, whatever the edition of its business. */
+        public On<P> with(Guarantee... guarantees) {
+            choose(true, guarantees);
+            return this;
+        }
+
+        /** Turns these guarantees off for the rule, and ends the warnings about their absence. */
+        public On<P> without(Guarantee... guarantees) {
+            choose(false, guarantees);
+            return this;
+        }
+
         /** Runs the rule only for payloads that pass the test. Other messages start no run at all. */
         public On<P> when(Test<P> test) {
             this.when = test;
@@ -116,7 +169,7 @@ public abstract sealed class Rule {
         }
 
         /**
-         * Makes runs for the same subject take turns, which is the default. A run that waits for a retry lets the
+         * Makes runs for the same subject take turns, which is the default. In edition 1, a run that waits for a retry lets the
          * others pass.
          */
         public On<P> serial() {
@@ -322,6 +375,18 @@ public abstract sealed class Rule {
         /** Fails an attempt that executes for longer than the limit. Sleeps do not count. */
         public Every timeout(Duration limit) {
             setTimeout(limit);
+            return this;
+        }
+
+        /** Gives the rule these guarantees, whatever the edition of its business. */
+        public Every with(Guarantee... guarantees) {
+            choose(true, guarantees);
+            return this;
+        }
+
+        /** Turns these guarantees off for the rule, and ends the warnings about their absence. */
+        public Every without(Guarantee... guarantees) {
+            choose(false, guarantees);
             return this;
         }
 

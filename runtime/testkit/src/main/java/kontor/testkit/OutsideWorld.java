@@ -31,6 +31,7 @@ public final class OutsideWorld implements Outside {
     private final List<Call> calls = new ArrayList<>();
     private final List<Execution> executed = new ArrayList<>();
     private final DefaultAnswers defaults = new DefaultAnswers();
+    private @Nullable RehearsedMails mails;
     private Supplier<Instant> time = () -> Rehearsal.START;
 
     /** The outside world's answer to an operation. */
@@ -62,6 +63,11 @@ public final class OutsideWorld implements Outside {
     /** Sets the clock by which uses are counted against rates. */
     void time(Supplier<Instant> clock) {
         time = clock;
+    }
+
+    /** Lets emails be rendered from their templates. */
+    void render(RehearsedMails rendered) {
+        mails = rendered;
     }
 
     @Override
@@ -131,6 +137,7 @@ public final class OutsideWorld implements Outside {
         if (connector != null) {
             return connector.call(call.operation(), call.request(), call.key());
         }
-        return defaults.to(call, time.get());
+        var standard = defaults.to(call, time.get());
+        return mails != null && name.equals("email.compose") ? mails.composed(call.request(), standard) : standard;
     }
 }

@@ -2,6 +2,7 @@ package kontor.testkit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,18 +46,37 @@ final class Playthrough {
     private final MemoryStore store;
     private final OutsideWorld outside;
     private final Transcript transcript = new Transcript();
+    private final Disturbances disturbances;
     private final VirtualNode node;
     private final List<Submission> submissions = new ArrayList<>();
     private int given;
 
+    /** Whether messages have been submitted whose work may not be done. */
+    private boolean isPending;
+
     /** The run that a given entity's event names. */
     static final String GIVEN = "given";
 
+    /** The beginning of the ids of the story's messages, which are numbered. */
+    static final String MESSAGE = "story-";
+
     Playthrough(Model model, OutsideWorld outside, Chance chance, Instant start) {
+        this(model, outside, chance, Disturbances.none(), start);
+    }
+
+    Playthrough(Model model, OutsideWorld outside, Chance chance, Disturbances disturbances, Instant start) {
+        this.disturbances = disturbances;
         this.model = model;
         this.store = new MemoryStore(model, VirtualNode.Shape.STANDARD.shards());
         this.outside = outside;
-        this.node = new VirtualNode(VirtualNode.Shape.STANDARD, model, store, outside, chance, transcript, start);
+        this.node = new VirtualNode(
+                VirtualNode.Shape.STANDARD,
+                model,
+                store,
+                disturbances.around(outside, model, this::now),
+                chance,
+                transcript,
+                start);
         node.retain(Retention.DEFAULT);
         outside.time(node::now);
     }
@@ -89,28 +109,65 @@ final class Playthrough {
     void play(List<StoryEvent> events) {
         var customers = new TestCustomers(this);
         events.forEach(event -> play(event, customers));
-        node.awaitIdle();
+        settle();
         submissions.forEach(Playthrough::check);
     }
 
     private void play(StoryEvent event, TestCustomers customers) {
+        if (isPending && !isEarly(event)) {
+            settle();
+        }
         switch (event) {
             case StoryEvent.Given(var noun, var entity) -> given(noun.name(), Json.of(entity), List.of());
             case StoryEvent.Unmigrated(var noun, var entity) -> unmigrated(noun.name(), Json.of(entity));
-            case StoryEvent.When(var verb, var payload) -> when(verb.name(), payload);
+            case StoryEvent.When(var verb, var payload) -> arrive(verb.name(), List.of(payload));
             case StoryEvent.WhenAs(var caller, var verb, var payload) -> whenAs(caller, verb.name(), payload);
-            case StoryEvent.WhenAll(var verb, var payloads) -> {
-                payloads.forEach(payload -> submit(verb.name(), payload));
-                node.awaitIdle();
-            }
+            case StoryEvent.WhenAll(var verb, var payloads) -> arrive(verb.name(), payloads);
             case StoryEvent.WhenSeeing(var verb, var payload) -> {
-                node.awaitIdle();
-                when(verb.name(), payload.apply(new Rehearsed(this)));
+                settle();
+                arrive(verb.name(), List.of(payload.apply(new Rehearsed(this))));
             }
             case StoryEvent.Paying(var action) -> action.accept(customers);
-            case StoryEvent.After(var duration) -> node.advance(duration);
-            case StoryEvent.Until(var time) -> node.advanceTo(time);
+            case StoryEvent.After(var duration) -> passUntil(now().plus(duration), disturbances.lateness());
+            case StoryEvent.Until(var time) -> passUntil(time, Duration.ZERO);
         }
+    }
+
+    private boolean isEarly(StoryEvent event) {
+        return switch (event) {
+            case StoryEvent.When when ->
+                disturbances.isEarly(submissions.size() + 1, when.verb().name());
+            case StoryEvent.WhenAll all ->
+                disturbances.isEarly(submissions.size() + 1, all.verb().name());
+            default -> false;
+        };
+    }
+
+    /** Submits messages once the earlier ones are accepted, and leaves their work to the next event. */
+    private void arrive(String type, List<?> payloads) {
+        while (isPending && !node.isIdle() && submissions.stream().anyMatch(one -> one.result() == null)) {
+            node.work(1);
+        }
+        payloads.forEach(payload -> submit(type, payload));
+        isPending = true;
+    }
+
+    /** Finishes the work that an undisturbed play does without time passing. */
+    private void settle() {
+        isPending = false;
+        node.awaitIdle();
+        while (disturbances.busyUntil(now(), store::everyRun) instanceof Instant until) {
+            node.advanceTo(until);
+        }
+    }
+
+    /** Lets time pass, and in addition as much as the disturbances beyond {@code late} have cost, so that the same timers fire as without them. */
+    private void passUntil(Instant time, Duration late) {
+        // The rounds are limited, because a frequent schedule is disturbed in the additional time too.
+        for (int round = 0; round < 3; round++) {
+            node.advanceTo(time.plus(disturbances.lateness().minus(late)));
+        }
+        settle();
     }
 
     private void unmigrated(String name, JsonNode entity) {
@@ -174,7 +231,7 @@ final class Playthrough {
 
     void when(String type, Object payload) {
         submit(type, payload);
-        node.awaitIdle();
+        settle();
     }
 
     private void whenAs(Caller caller, String type, Object payload) {
@@ -183,7 +240,7 @@ final class Playthrough {
         } catch (KontorException e) {
             throw new AssertionError(caller + " cannot send " + type + ": " + e.code() + " " + e.getMessage(), e);
         }
-        node.awaitIdle();
+        isPending = true;
     }
 
     /** Returns the message that a caller with these grants would send, or refuses it as a node would. */
@@ -192,7 +249,7 @@ final class Playthrough {
     }
 
     private Admission.Inbound inbound(String type, Object payload) {
-        var id = "story-" + (submissions.size() + 1);
+        var id = MESSAGE + (submissions.size() + 1);
         return new Admission.Inbound(id, Message.EVENTS, type, null, node.now(), Json.of(payload), "/" + type, null);
     }
 

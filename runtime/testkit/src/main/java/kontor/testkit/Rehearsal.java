@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import kontor.kernel.entity.EntityEvent.Kind;
 import kontor.kernel.file.NewFile;
 import kontor.kernel.lint.BusinessCode;
+import kontor.kernel.model.Edition;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;
 import kontor.kernel.run.RunState;
@@ -49,7 +50,12 @@ public final class Rehearsal {
     /** The default start of a story: a Monday. */
     public static final Instant START = DefaultAnswers.START;
 
+    static final String HAPPENED = "\n\nWhat happened:\n";
+
+    private static final int ORDERS = 100;
+
     private final BusinessCode code;
+    private final boolean rendersMail;
     private final Model model;
     private final List<StoryEvent> events = new ArrayList<>();
     private final Map<String, OutsideWorld.Answer> answers = new LinkedHashMap<>();
@@ -61,9 +67,12 @@ public final class Rehearsal {
     private boolean crashing;
     private Model playedModel;
     private @Nullable Long crashSeed;
+    private int orders;
     private @Nullable Playthrough played;
+    private @Nullable ManyOrders disturbed;
 
-    private Rehearsal(BusinessCode code) {
+    private Rehearsal(BusinessCode code, List<Class<? extends Business>> businesses) {
+        this.rendersMail = businesses.stream().map(Edition::of).anyMatch(Edition::rendersMailInRehearsals);
         this.code = code;
         this.model = code.model();
         // The daily searches at Stripe would add runs and calls to stories in which they can find nothing.
@@ -74,7 +83,7 @@ public final class Rehearsal {
     /** A rehearsal of one business or several together. */
     @SafeVarargs
     public static Rehearsal rehearse(Class<? extends Business>... businesses) {
-        return new Rehearsal(RehearsalModel.deterministic(List.of(businesses)));
+        return new Rehearsal(RehearsalModel.deterministic(List.of(businesses)), List.of(businesses));
     }
 
     /** Like {@link #rehearse}, but only warns about rules that are not deterministic, as a node does. It serves to {@link #replay} their runs. */
@@ -82,7 +91,7 @@ public final class Rehearsal {
     public static Rehearsal debug(Class<? extends Business>... businesses) {
         var code = RehearsalModel.code(List.of(businesses));
         code.findings().forEach(finding -> System.err.println("warning: " + finding));
-        return new Rehearsal(code);
+        return new Rehearsal(code, List.of(businesses));
     }
 
     // --- the story
@@ -232,6 +241,24 @@ public final class Rehearsal {
         return this;
     }
 
+    /**
+     * Also plays the story a hundred times with messages that arrive early, steps that are slow, and calls that fail once. Every {@code then} must hold
+     * in each play, and is evaluated for each. A failure names the fewest disturbances that were found to cause it.
+     */
+    public Rehearsal inManyOrders() {
+        return inManyOrders(ORDERS);
+    }
+
+    /** Like {@link #inManyOrders()}, with this many plays. */
+    public Rehearsal inManyOrders(int plays) {
+        if (plays < 1) {
+            throw new IllegalArgumentException("inManyOrders(" + plays + "): expected at least 1 play");
+        }
+        orders = plays;
+        played = null;
+        return this;
+    }
+
     // --- the outside world
 
     /**
@@ -302,6 +329,7 @@ public final class Rehearsal {
     private Rehearsed end() {
         if (played == null) {
             played = playAll(crashSeed == null || crashing ? CrashAt.never() : CrashAt.random(crashSeed));
+            disturbed = orders == 0 ? null : new ManyOrders(orders, this::disturb);
         }
         return new Rehearsed(played);
     }
@@ -325,14 +353,27 @@ public final class Rehearsal {
         return playthrough;
     }
 
+    private Playthrough disturb(Disturbances disturbances) {
+        provisions.files.play(true);
+        return perform(CrashAt.never(), disturbances);
+    }
+
     private Playthrough perform(CrashAt chance) {
+        return perform(chance, Disturbances.none());
+    }
+
+    private Playthrough perform(CrashAt chance, Disturbances disturbances) {
         var from = start != null ? start : Objects.requireNonNullElse(exported.time(), START);
         return provisions.during(provided -> {
             var given = provided.with(provisions.databases.requiredBy(exported::hadFailedIn));
-            var playthrough = new Playthrough(playedModel, new OutsideWorld(answers, connectors, given), chance, from);
+            var outside = new OutsideWorld(answers, connectors, given);
+            var mails = new RehearsedMails(rendersMail);
+            outside.render(mails);
+            var playthrough = new Playthrough(playedModel, outside, chance, disturbances, from);
             exported.writeTo(playthrough.store());
             playthrough.play(
                     Stream.concat(exported.rows().stream(), events.stream()).toList());
+            mails.requireRendered();
             return playthrough;
         });
     }
@@ -346,63 +387,75 @@ public final class Rehearsal {
             repetitions.notes().forEach(playthrough.transcript()::note);
             throw new AssertionError("the story ends differently when the node dies " + chance.point() + " (at "
                     + chance.point().at() + "); - without the crash, + with it:\n" + String.join("\n", difference)
-                    + "\n\nWhat happened:\n" + playthrough.transcript());
+                    + HAPPENED + playthrough.transcript());
         }
     }
 
-    private AssertionError failed(String expected, Object instead) {
-        return new AssertionError(
-                "expected " + expected + "\ninstead: " + instead + "\n\nWhat happened:\n" + end().transcript());
-    }
-
-    private <T> Rehearsal some(String what, List<T> found, Predicate<? super T> test) {
-        if (found.stream().noneMatch(test)) {
-            throw failed(
-                    what + " that meets the condition", found.isEmpty() ? "there was none" : "there were " + found);
+    private Rehearsal verify(Consumer<Rehearsed> assertion) {
+        assertion.accept(end());
+        if (disturbed != null) {
+            disturbed.verify(assertion);
         }
         return this;
     }
 
-    private <T> Rehearsal none(String what, List<T> found, Predicate<? super T> test) {
-        var wrong = found.stream().filter(test).toList();
-        if (!wrong.isEmpty()) {
-            throw failed("no " + what, wrong);
-        }
-        return this;
+    private static AssertionError failed(String expected, Object instead, Rehearsed world) {
+        return new AssertionError("expected " + expected + "\ninstead: " + instead + HAPPENED + world.transcript());
+    }
+
+    private <T> Rehearsal some(String what, Function<Rehearsed, List<T>> look, Predicate<? super T> test) {
+        return verify(world -> {
+            var found = look.apply(world);
+            if (found.stream().noneMatch(test)) {
+                throw failed(
+                        what + " that meets the condition",
+                        found.isEmpty() ? "there was none" : "there were " + found,
+                        world);
+            }
+        });
+    }
+
+    private <T> Rehearsal none(String what, Function<Rehearsed, List<T>> look, Predicate<? super T> test) {
+        return verify(world -> {
+            var wrong = look.apply(world).stream().filter(test).toList();
+            if (!wrong.isEmpty()) {
+                throw failed("no " + what, wrong, world);
+            }
+        });
     }
 
     /** Asserts that a matching entity was created. */
     public <E> Rehearsal thenCreates(Noun<E> noun, Predicate<E> test) {
-        return some("a creation of " + noun.name(), end().after(noun, Kind.CREATED), test);
+        return some("a creation of " + noun.name(), world -> world.after(noun, Kind.CREATED), test);
     }
 
     /** Asserts that an entity was updated to a matching state. */
     public <E> Rehearsal thenUpdates(Noun<E> noun, Predicate<E> test) {
-        return some("an update of " + noun.name(), end().after(noun, Kind.UPDATED), test);
+        return some("an update of " + noun.name(), world -> world.after(noun, Kind.UPDATED), test);
     }
 
     /** Asserts that a matching entity was deleted. */
     public <E> Rehearsal thenDeletes(Noun<E> noun, Predicate<E> test) {
-        return some("a deletion of " + noun.name(), end().after(noun, Kind.DELETED), test);
+        return some("a deletion of " + noun.name(), world -> world.after(noun, Kind.DELETED), test);
     }
 
     /** Asserts that a rule sent a matching message. */
     public <P> Rehearsal thenSends(Verb<P> verb, Predicate<P> test) {
-        return some("a sending of " + verb.name(), end().sent(verb), test);
+        return some("a sending of " + verb.name(), world -> world.sent(verb), test);
     }
 
     /** Asserts that a command got a matching answer. */
     public <P, R> Rehearsal thenAnswers(Command<P, R> command, Predicate<R> test) {
-        return some("an answer to " + command.name(), end().answers(command), test);
+        return some("an answer to " + command.name(), world -> world.answers(command), test);
     }
 
     /** Asserts that a run failed permanently, or was refused, with this code. */
     public Rehearsal thenFails(String code) {
-        return some("a run that fails with " + code, failures(), error -> error.startsWith(code));
+        return some("a run that fails with " + code, Rehearsal::failures, error -> error.startsWith(code));
     }
 
-    private List<String> failures() {
-        return end().runs().stream()
+    private static List<String> failures(Rehearsed world) {
+        return world.runs().stream()
                 .filter(run -> run.state() == RunState.FAILED || run.state() == RunState.REFUSED)
                 .map(run -> run.error() == null
                         ? run.rule()
@@ -412,22 +465,22 @@ public final class Rehearsal {
 
     /** Asserts that no entity of the noun was created. */
     public Rehearsal thenNothingCreates(Noun<?> noun) {
-        return none("creation of " + noun.name(), end().after(noun, Kind.CREATED), _ -> true);
+        return none("creation of " + noun.name(), world -> world.after(noun, Kind.CREATED), _ -> true);
     }
 
     /** Asserts that no entity of the noun was updated. */
     public Rehearsal thenNothingUpdates(Noun<?> noun) {
-        return none("update of " + noun.name(), end().after(noun, Kind.UPDATED), _ -> true);
+        return none("update of " + noun.name(), world -> world.after(noun, Kind.UPDATED), _ -> true);
     }
 
     /** Asserts that no rule sent this verb. */
     public Rehearsal thenNothingSends(Verb<?> verb) {
-        return none("sending of " + verb.name(), end().sent(verb), _ -> true);
+        return none("sending of " + verb.name(), world -> world.sent(verb), _ -> true);
     }
 
     /** Asserts that no rule sent a matching message. */
     public <P> Rehearsal thenNothingSends(Verb<P> verb, Predicate<P> test) {
-        return none("sending of " + verb.name() + " that meets the condition", end().sent(verb), test);
+        return none("sending of " + verb.name() + " that meets the condition", world -> world.sent(verb), test);
     }
 
     /**
@@ -435,14 +488,16 @@ public final class Rehearsal {
      * for another attempt either, and a retried row of an {@code each} must not have been skipped.
      */
     public Rehearsal thenNothingFails() {
-        var all = Stream.concat(failures().stream(), exported.inconclusive(end().runs()).stream());
-        return none("run that fails", all.toList(), _ -> true);
+        return none(
+                "run that fails",
+                world -> Stream.concat(failures(world).stream(), exported.inconclusive(world.runs()).stream())
+                        .toList(),
+                _ -> true);
     }
 
     /** Passes the world at this point of the story to custom assertions. */
     public Rehearsal then(Consumer<Rehearsed> look) {
-        look.accept(end());
-        return this;
+        return verify(look);
     }
 
     /** Everything that happened, in order. */

@@ -49,6 +49,7 @@ final class RehearsalModel {
         if (WARNED.add(businesses.stream().map(Class::getName).toList())) {
             code.outsideCalls().forEach(call -> System.err.println("warning: " + call));
             code.ineffectiveStatements().forEach(warning -> System.err.println("warning: " + warning));
+            code.races().forEach(warning -> System.err.println("warning: " + warning));
             code.policyWarnings().forEach(warning -> System.err.println("warning: " + warning));
         }
         return code;

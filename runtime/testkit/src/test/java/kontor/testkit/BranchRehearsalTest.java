@@ -357,13 +357,13 @@ class BranchRehearsalTest {
     }
 
     @Test
-    void aCompensationCannotBranch() {
+    void theBranchOfACompensationCannotHaveOne() {
         story(() -> {
                     undo(() -> {
                         try {
-                            all(THREE, atOnce(1), _ -> {});
+                            all(THREE, atOnce(1), _ -> undo(() -> {}));
                         } catch (KontorException e) {
-                            note(e.code());
+                            note(e.getMessage().replaceAll(".*(KON-2468).*", "$1"));
                         }
                     });
                     throw refuse("no");

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import kontor.kernel.policy.Opening;
 import kontor.kernel.policy.Policies;
 import kontor.sdk.Business;
+import kontor.sdk.KontorEdition;
 import kontor.sdk.Policy;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.Task;
@@ -44,30 +45,43 @@ class PolicyChoicesTest {
         final Rule ask = on($.Trip.ask, _ -> new Trip.Said("yes"));
     }
 
+    @KontorEdition(2)
+    public static final class NewTrial implements Business {
+        final Policy tried = TRIED.get();
+    }
+
     private static void after(Duration time, Policy policy, Consumer<CallerView> look) {
-        ScopedValue.where(TRIED, policy)
-                .run(() -> Rehearsal.rehearse(Trial.class)
-                        .at(START)
-                        .given($.Order, new Order("anns", "ann", 5, State.PAID, "aNN@Example.com"))
-                        .given($.Order, new Order("bobs", "bob", 7, State.OPEN, "joann@example.com"))
-                        .given($.Trip, new Trip("ann", "bob", BigDecimal.ONE))
-                        .given($.Mark, new Mark("m", "ann", ""))
-                        .given(
-                                $.Task,
-                                new Task(
-                                        "t",
-                                        "k",
-                                        "T",
-                                        null,
-                                        "ann",
-                                        Task.State.COMPLETED,
-                                        null,
-                                        null,
-                                        null,
-                                        null,
-                                        START.plusSeconds(60)))
-                        .after(time)
-                        .then(world -> look.accept(world.as(ANN))));
+        after(Trial.class, time, policy, look);
+    }
+
+    private static void inEditionTwo(Policy policy, Consumer<CallerView> look) {
+        after(NewTrial.class, Duration.ofSeconds(1), policy, look);
+    }
+
+    private static void after(
+            Class<? extends Business> business, Duration time, Policy policy, Consumer<CallerView> look) {
+        ScopedValue.where(TRIED, policy).run(() -> Rehearsal.rehearse(business)
+                .at(START)
+                .given($.Order, new Order("anns", "ann", 5, State.PAID, "aNN@Example.com"))
+                .given($.Order, new Order("bobs", "bob", 7, State.OPEN, "joann@example.com"))
+                .given($.Trip, new Trip("ann", "bob", BigDecimal.ONE))
+                .given($.Mark, new Mark("m", "ann", ""))
+                .given(
+                        $.Task,
+                        new Task(
+                                "t",
+                                "k",
+                                "T",
+                                null,
+                                "ann",
+                                Task.State.COMPLETED,
+                                null,
+                                null,
+                                null,
+                                null,
+                                START.plusSeconds(60)))
+                .after(time)
+                .then(world -> look.accept(world.as(ANN))));
     }
 
     private static void under(Policy policy, Consumer<CallerView> look) {
@@ -98,14 +112,59 @@ class PolicyChoicesTest {
     @ParameterizedTest
     @MethodSource("subjects")
     void aMessageReachesAForeignRowOnlyByChoiceOrWithAWarning(Policy policy, String ids, boolean warns) {
-        under(
-                policy,
-                ann -> assertThat(Stream.of("anns", "bobs", "new")
-                                .filter(id -> ann.maySend($.Order.placed, new Order.Placed(id, "ann", 1))))
-                        .containsExactly(ids.split(" ", -1)));
+        under(policy, ann -> assertThat(Stream.of("anns", "bobs", "new")
+                        .filter(id -> ann.maySend($.Order.placed, new Order.Placed(id, "ann", 1))))
+                .containsExactly(ids.split(" ", -1)));
         assertThat(loaded(policy).warnings())
                 .hasSize(warns ? 1 : 0)
                 .allMatch(warning -> warning.startsWith("KON-1161 the policy Trial.tried sends Order.placed"));
+    }
+
+    private static Stream<String> sendable(CallerView ann) {
+        return Stream.of("anns", "bobs", "new")
+                .filter(id -> ann.maySend($.Order.placed, new Order.Placed(id, "ann", 1)));
+    }
+
+    @Test
+    void inEditionTwoAMessageIsAboutTheCallersOwnRowUnlessItsAuthorSaysOtherwise() {
+        var sends = ALSO_OPEN.sends($.Order.placed);
+
+        inEditionTwo(sends, ann -> assertThat(sendable(ann)).containsExactly("anns", "new"));
+        inEditionTwo(sends.about($.Order), ann -> assertThat(sendable(ann)).containsExactly("anns"));
+        inEditionTwo(
+                sends.aboutReadable($.Order), ann -> assertThat(sendable(ann)).containsExactly("anns", "bobs"));
+        assertThatThrownBy(() -> inEditionTwo(BUYER.sends($.Order.placed), _ -> {}))
+                .hasFieldOrPropertyWithValue("code", "KON-1135")
+                .hasMessageContaining("aboutAnyId()");
+    }
+
+    @Test
+    void inEditionTwoHistoriesFactsAndTheEndOfAnAccessAreProtected() {
+        inEditionTwo(BUYER.reads($.Order), ann -> assertThat(ann.mayReadHistory($.Order, "bobs"))
+                .isFalse());
+        inEditionTwo(BUYER.reads($.Order).withHistory(), ann -> assertThat(ann.mayReadHistory($.Order, "bobs"))
+                .isTrue());
+        inEditionTwo(BUYER.writes($.Mark).whose($.Mark.what, "sub"), ann -> {
+            assertThat(ann.ids($.Mark)).containsExactly("m");
+            assertThat(ann.mayCreate($.Mark, new Mark("new", "ann", ""))).isTrue();
+            assertThat(ann.mayUpdate($.Mark, "m", $.Mark.about.to("x"))).isFalse();
+        });
+        inEditionTwo(BUYER.writes($.Task).until($.Task.due), ann -> {
+            assertThat(ann.mayUpdate($.Task, "t", $.Task.title.to("x"))).isTrue();
+            assertThat(ann.mayUpdate($.Task, "t", $.Task.due.to(START.plusSeconds(3_600))))
+                    .isFalse();
+        });
+    }
+
+    @KontorEdition(2)
+    public static final class NewClock implements Business {
+        final Policy direct = BUYER.reads($.Task, where($.Task.due.above(Instant.now())));
+    }
+
+    @Test
+    void inEditionTwoAPolicyThatReadsTheClockIsRefused() {
+        assertThatThrownBy(() -> RehearsalModel.code(List.of(NewClock.class)))
+                .hasMessageContaining("NewClock.direct reads the clock");
     }
 
     @Test
@@ -114,9 +173,8 @@ class PolicyChoicesTest {
         var aboutBobsTrip = new Trip.Ask("ann", "");
 
         under(sends, ann -> assertThat(ann.maySend($.Trip.ask, aboutBobsTrip)).isFalse());
-        under(
-                sends.fixing("guest", "sub"),
-                ann -> assertThat(ann.maySend($.Trip.ask, aboutBobsTrip)).isTrue());
+        under(sends.fixing("guest", "sub"), ann -> assertThat(ann.maySend($.Trip.ask, aboutBobsTrip))
+                .isTrue());
         assertThat(loaded(sends.fixing("guest", "sub")).warnings())
                 .anyMatch(warning -> warning.contains("unguarded: 'text'"));
     }
@@ -137,12 +195,10 @@ class PolicyChoicesTest {
                         .startsWith("KON-1161"));
         assertThat(List.of(open.withHistory(), open.withoutHistory(), facts.withChanges()))
                 .allSatisfy(policy -> assertThat(loaded(policy).warnings()).isEmpty());
-        under(
-                ALSO_OPEN,
-                ann -> assertThat(ann.ids($.Order))
-                        .hasSize(2)
-                        .filteredOn(id -> ann.mayReadHistory($.Order, id))
-                        .containsExactly("anns"));
+        under(ALSO_OPEN, ann -> assertThat(ann.ids($.Order))
+                .hasSize(2)
+                .filteredOn(id -> ann.mayReadHistory($.Order, id))
+                .containsExactly("anns"));
     }
 
     @Test
@@ -164,10 +220,8 @@ class PolicyChoicesTest {
                     Duration.ofSeconds(seconds),
                     BUYER.reads($.Task).writes($.Task).until($.Task.due),
                     ann -> assertThat(ann.mayDelete($.Task, "t")).isEqualTo(seconds == 59));
-            after(
-                    Duration.ofSeconds(seconds),
-                    BUYER.reads($.Task).since($.Task.due),
-                    ann -> assertThat(ann.ids($.Task)).hasSize(seconds - 59));
+            after(Duration.ofSeconds(seconds), BUYER.reads($.Task).since($.Task.due), ann -> assertThat(ann.ids($.Task))
+                    .hasSize(seconds - 59));
         }
     }
 

@@ -18,6 +18,7 @@ import kontor.node.config.NodeConfig;
 import kontor.node.release.Candidate;
 import kontor.node.release.StoreInventory;
 import kontor.store.personal.PersonalStore;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,7 +37,8 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  ./kontor check --business new.jar --url https://kontor.example.com",
             "  ./kontor check --business new.jar --data data --json",
-            "  ./kontor check --business new.jar --dropping Patient.fax"
+            "  ./kontor check --business new.jar --dropping Patient.fax",
+            "  ./kontor check --business app.jar --edition 2"
         })
 final class CheckCommand extends NodeCommand {
     @Mixin
@@ -57,6 +59,12 @@ final class CheckCommand extends NodeCommand {
                             + " for every run that is checked. Without this option, such rules are skipped.")
     private boolean allowsOutsideCalls;
 
+    @Option(
+            names = "--edition",
+            paramLabel = "2",
+            description = "List what this edition would change for each rule and policy. It reads only the jars.")
+    private @Nullable Integer edition;
+
     // Makes --business target/*.jar work when the shell expands it to several jars.
     @Parameters(arity = "0..*", paramLabel = "JAR", description = "Additional jars of the release.")
     private List<Path> more = new ArrayList<>();
@@ -69,10 +77,23 @@ final class CheckCommand extends NodeCommand {
         if (jars.isEmpty()) {
             throw usage("which release? Name all its jars with --business");
         }
+        if (edition != null && edition != 2) {
+            throw usage(
+                    "--edition was given " + edition + "; expected 2, the only edition that a business can move to");
+        }
         var businesses = Businesses.load(jars);
         var missing = businesses.missingClasses();
         var outside = new OutsideCalls(businesses, allowsOutsideCalls, this::warn);
         var candidate = outside.load();
+        if (edition != null) {
+            var changes = new EditionChanges(candidate.code());
+            if (json()) {
+                printJson(changes.json());
+            } else {
+                changes.lines().forEach(line -> out().println(Text.plain(line)));
+            }
+            return ExitCode.OK;
+        }
         var node = direct ? null : new NodeInventory(client);
         var report = node == null ? checkStore(candidate, outside, config) : check(candidate, outside, node);
         var names = ConfigurationCheck.of(candidate.code().needs(), config, node == null ? Map.of() : node.configured())

@@ -44,6 +44,7 @@ final class OutsideCalls {
                 .filter(call -> call.rule() != null)
                 .forEach(call -> announce.accept(call.toString()));
         candidate.code().ineffectiveStatements().forEach(announce);
+        candidate.code().races().forEach(announce);
         return candidate;
     }
 

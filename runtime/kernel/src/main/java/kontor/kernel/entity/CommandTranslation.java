@@ -34,7 +34,8 @@ public final class CommandTranslation {
             case EntityCommand.Prepare(var then, var transaction, var coordinator, var waits) ->
                 new EntityCommand.Prepare(to(noun, then), transaction, coordinator, waits);
             // A condition is translated when it is tested.
-            case EntityCommand.Delete _, EntityCommand.Purge _, EntityCommand.Require _ -> command;
+            case EntityCommand.Delete _, EntityCommand.Purge _, EntityCommand.Require _, EntityCommand.Expect _ ->
+                command;
         };
     }
 
@@ -103,8 +104,11 @@ public final class CommandTranslation {
             case EntityCommand.Prepare prepare -> misfits(noun, prepare.command());
             case EntityCommand.Sequence(var commands) ->
                 commands.stream().flatMap(one -> misfits(noun, one).stream()).toList();
-            case EntityCommand.IfVersion _, EntityCommand.Delete _, EntityCommand.Purge _, EntityCommand.Require _ ->
-                List.of();
+            case EntityCommand.IfVersion _,
+                    EntityCommand.Delete _,
+                    EntityCommand.Purge _,
+                    EntityCommand.Require _,
+                    EntityCommand.Expect _ -> List.of();
         };
     }
 }

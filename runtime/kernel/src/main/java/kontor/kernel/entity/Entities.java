@@ -62,6 +62,7 @@ public final class Entities {
             case EntityCommand.Purge purge -> purge(noun, id, state, purge, asked);
             case EntityCommand.WithoutRules(var then) -> unchecked(noun, id, state, then, asked);
             case EntityCommand.Require(var where) -> require(noun, id, state, where);
+            case EntityCommand.Expect expected -> Expectations.check(noun, id, state, expected);
             case EntityCommand.Sequence(var commands) -> sequence(noun, id, state, commands, asked);
             case EntityCommand.Prepare prepare -> unchecked(noun, id, state, prepare.command(), asked);
             case IfVersion(var then, var version) ->

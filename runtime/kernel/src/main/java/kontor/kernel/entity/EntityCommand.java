@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import kontor.sdk.words.Change;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /** A step's command to an entity. */
 public sealed interface EntityCommand {
@@ -42,6 +43,15 @@ public sealed interface EntityCommand {
     /** Changes nothing, and is refused unless the entity exists and meets a condition, which is in the JSON form of a filter. */
     @ApiStatus.Internal
     record Require(JsonNode where) implements EntityCommand {}
+
+    /**
+     * Changes nothing, and is refused if the entity is no longer as a run has read it.
+     *
+     * @param values the fields that must be unchanged; null if the entity must not exist
+     * @param version the version at which the run has reserved it, and which needs no comparison; otherwise zero
+     */
+    @ApiStatus.Internal
+    record Expect(@Nullable ObjectNode values, long version) implements EntityCommand {}
 
     /** Commands that see each other's changes, and become one event. All are refused if one is. */
     @ApiStatus.Internal

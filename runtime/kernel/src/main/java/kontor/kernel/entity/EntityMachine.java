@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * shards and calls of the store wait until the log is durable.
  *
  * <p>A step of a transaction reserves the entity instead of writing. Other steps then wait until the shard reports the transaction's end.
+ * A transaction that has reserved it only to read it may add its change with a second step.
  */
 public final class EntityMachine {
     /** How often a value is claimed again after another entity has released it, before the write is refused. */
@@ -115,6 +116,12 @@ public final class EntityMachine {
 
         /** Appends a reservation to the log. */
         default void reserve(Reservation reservation) {
+            throw new UnsupportedOperationException(getClass().getName() + " takes no part in transactions");
+        }
+
+        /** Appends the change of a reservation that had none, unless that has ended meanwhile. */
+        @ApiStatus.Internal
+        default void extend(Reservation reservation) {
             throw new UnsupportedOperationException(getClass().getName() + " takes no part in transactions");
         }
 
@@ -225,7 +232,9 @@ public final class EntityMachine {
             apply(reservation, commit, now);
         }
         dropStale(now);
-        while (phase instanceof Phase.Ready && reservation == null && !steps.isEmpty()) {
+        while (phase instanceof Phase.Ready
+                && !steps.isEmpty()
+                && (reservation == null || extendsReservation(steps.element()))) {
             begin(steps.element().request(), now);
             dropStale(now);
         }
@@ -286,7 +295,10 @@ public final class EntityMachine {
 
     private void add(Step step, Instant now) {
         leases.arrived(step.request().sender());
-        if (reservation != null && StepQueue.isImpatient(step)) {
+        if (extendsReservation(step)
+                && (phase instanceof Phase.Ready || phase instanceof Phase.Releasing(var next) && next == null)) {
+            steps.addFirst(step, now);
+        } else if (reservation != null && StepQueue.isImpatient(step)) {
             reply(step.caller(), new EntityAnswer.Contended(reservation.transaction()));
         } else if (!refuseIfStale(step, now)) {
             steps.add(step, now);
@@ -403,6 +415,14 @@ public final class EntityMachine {
         return reservation != null && reservation.transaction().equals(transaction);
     }
 
+    /** Whether a step brings the change of a transaction that has reserved the entity in order to read it. */
+    private boolean extendsReservation(Step step) {
+        return reservation != null
+                && reservation.change() == null
+                && step.request().command() instanceof EntityCommand.Prepare prepare
+                && isReservedFor(prepare.transaction());
+    }
+
     private void reserve(@Nullable PlannedChange change, EntityAnswer answer) {
         var step = steps.element();
         var prepare = Objects.requireNonNull(steps.preparing());
@@ -413,9 +433,13 @@ public final class EntityMachine {
                 step.request().cause(),
                 change,
                 steps.arrival());
+        if (reservation == null) {
+            host.reserve(made);
+        } else {
+            host.extend(made);
+        }
         reservation = made;
         isInherited = false;
-        host.reserve(made);
         finish(answer);
         steps.removeAll(StepQueue::isImpatient)
                 .forEach(next -> reply(next.caller(), new EntityAnswer.Contended(made.transaction())));
@@ -449,6 +473,9 @@ public final class EntityMachine {
     }
 
     private void sendBackOverdue(Reservation ahead, Instant now) {
+        if (!steps.isEmpty() && extendsReservation(steps.element())) {
+            return;
+        }
         steps.removeOverdue(now).forEach(step -> reply(step.caller(), new EntityAnswer.Contended(ahead.transaction())));
     }
 

@@ -24,6 +24,10 @@ final class StepQueue {
         queue.add(new Waiting(step, now));
     }
 
+    void addFirst(Step step, Instant now) {
+        queue.addFirst(new Waiting(step, now));
+    }
+
     boolean isEmpty() {
         return queue.isEmpty();
     }

@@ -20,7 +20,7 @@ public record Hold(
         STALE_PAUSES("its node cannot read from the store which rules are paused"),
         CANCELLATION("a job is about to cancel it"),
         RATE("its rule was resumed with a rate"),
-        TURN("another run of its rule and subject has the turn"),
+        TURN("another run for its subject has the turn"),
         MEMORY("the runs of its rule use all of their memory"),
         PACE("many runs have become ready at once, and they continue a few at a time"),
         TRANSACTION("a transaction of its previous attempt is being applied");

@@ -10,11 +10,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import kontor.sdk.Rule;
 import kontor.sdk.spi.Code;
 
 /** Finds the calls of {@code all}, {@code first} and {@code each} that have an {@code undo} in their body, and do not choose what becomes of it. */
 final class BranchUndos {
-    private static final Set<String> BRANCHING = Set.of("all", "first", "each");
     private static final Set<String> CHOICES = Set.of("undoWithParent", "keepCompleted");
     private static final String OPTIONS = "kontor/sdk/words/Branching";
     private static final String CHOICE = "kontor/sdk/words/CompletedBranches";
@@ -22,7 +22,7 @@ final class BranchUndos {
     private final String rule;
     private final ClassFiles files;
     private final List<Method> code;
-    private final List<String> warnings = new ArrayList<>();
+    private final List<Caveat> warnings = new ArrayList<>();
 
     private record Options(boolean choose) {}
 
@@ -35,10 +35,10 @@ final class BranchUndos {
     }
 
     /** Returns a warning for each such call in the code of a rule. */
-    static List<String> in(String rule, ClassFiles files, List<Method> code) {
+    static List<Caveat> in(String rule, ClassFiles files, List<Method> code) {
         var scan = new BranchUndos(rule, files, code);
         for (var method : code) {
-            if (calls(method.model()).anyMatch(BranchUndos::branches)) {
+            if (calls(method.model()).anyMatch(SdkCalls::branches)) {
                 method.model().code().ifPresent(body -> Operands.follow(body, scan.new Walk(method)));
             }
         }
@@ -51,10 +51,6 @@ final class BranchUndos {
             case InvokeDynamicInstruction lambda -> MethodKey.handles(lambda).stream();
             default -> Stream.empty();
         });
-    }
-
-    private static boolean branches(MethodKey call) {
-        return call.owner().equals("kontor/sdk/Do") && BRANCHING.contains(call.name());
     }
 
     private static boolean chooses(MethodKey call) {
@@ -106,8 +102,10 @@ final class BranchUndos {
         @Override
         public Object call(InvokeInstruction instruction, List<Object> arguments, int line) {
             var call = MethodKey.of(instruction);
-            if (branches(call) && !isChosen(call, arguments) && hasUndo(arguments.getLast())) {
-                warnings.add(warning(call.name(), new Frame(method, line, null, false, 0)));
+            if (SdkCalls.branches(call) && !isChosen(call, arguments) && hasUndo(arguments.getLast())) {
+                warnings.add(new Caveat(
+                        warning(call.name(), new Frame(method, line, null, false, 0)),
+                        call.name().equals("each") ? null : Rule.Guarantee.UNDO_BRANCHES));
             }
             if (!call.descriptor().endsWith(OPTIONS + ";")) {
                 return Operands.UNKNOWN;

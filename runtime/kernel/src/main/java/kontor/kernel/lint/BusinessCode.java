@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ import kontor.kernel.run.WriteRule;
 import kontor.kernel.where.Wanted;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
+import kontor.sdk.Rule;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.EagerResource;
 import kontor.sdk.words.Index;
@@ -56,7 +58,7 @@ public final class BusinessCode {
             Set<String> awaited,
             Map<String, Set<String>> waits,
             Set<String> withoutUndo,
-            List<String> policyClocks) {
+            Set<String> policyClocks) {
         Model addTo(Model built) {
 
             return built.in(new Deployment(
@@ -139,8 +141,9 @@ public final class BusinessCode {
                         built.rules(),
                         facts.seemingWithoutUndo(),
                         calls.find((_, called) -> UndoScan.undosAmong(called))),
-                built.policies().isEmpty() ? List.of() : PolicyClocks.warnings(own));
+                built.policies().isEmpty() ? Set.of() : PolicyClocks.in(own));
         this.model = analysis.addTo(built);
+        PolicyClocks.refuseNarrow(analysis.policyClocks(), model);
         this.policies = new Policies(model);
     }
 
@@ -246,15 +249,16 @@ public final class BusinessCode {
     public List<String> warnings() {
         var warnings = new ArrayList<>(ineffectiveStatements());
         warnings.addAll(policyWarnings());
+        warnings.addAll(races());
         for (var rule : model.rules()) {
             var race = facts.race(rule);
-            if (race != null && losesTurn(rule, race) && !isBuiltIn(rule.name())) {
+            if (race != null && facts.mayActOnOutdatedCheck(rule) && !isBuiltIn(rule.name())) {
                 warnings.add(
                         Code.CHECK_THEN_ACT + " rule " + rule.name() + " reads (line " + race.read()
                                 + "), calls outside (line "
                                 + race.call()
                                 + "), then writes (line " + race.write() + "): "
-                                + (rule.keepsOrder()
+                                + (rule.keepsOrder() || rule.sharesTurns()
                                         ? "while it sleeps or waits"
                                         : "when the call fails and the run is retried")
                                 + ", other runs of its subject pass, and what it has read may be outdated. Add .exclusive(), or .parallel() where that does no harm;"
@@ -272,19 +276,36 @@ public final class BusinessCode {
     /** Returns those warnings that are about policies. */
     @ApiStatus.Internal
     public List<String> policyWarnings() {
-        return Stream.concat(analysis.policyClocks().stream(), policies.warnings().stream())
+        return Stream.concat(analysis.policyClocks().stream().map(PolicyClocks::warning), policies.warnings().stream())
                 .toList();
     }
 
     /** Returns those warnings that are about a statement without the intended effect: a lost change, or a refusal that is not thrown. */
     public List<String> ineffectiveStatements() {
         return model.rules().stream()
-                .flatMap(rule -> facts.mistakes(rule).stream())
+                .flatMap(rule -> facts.mistakes(rule).stream().filter(caveat -> caveat.concerns(rule)))
+                .map(Caveat::warning)
                 .toList();
     }
 
-    private static boolean losesTurn(RuleModel rule, CheckThenAct.Finding race) {
-        return !rule.options().parallel() && !rule.flow().exclusive() && (race.waits() || !rule.keepsOrder());
+    /** Returns those warnings that are about the order of runs and of their writes. */
+    @ApiStatus.Internal
+    public List<String> races() {
+        return advice().warnings().toList();
+    }
+
+    /** Returns, for each of the businesses' rules, the guarantees of edition 2 that would change it, and how. */
+    @ApiStatus.Internal
+    public Map<String, Map<Rule.Guarantee, String>> changesInNextEdition() {
+        var advice = advice();
+        var changes = new TreeMap<String, Map<Rule.Guarantee, String>>();
+        advice.rules().forEach(rule -> changes.put(rule.name(), advice.changes(rule)));
+        return changes;
+    }
+
+    private EditionAdvice advice() {
+        return new EditionAdvice(
+                model.rules().stream().filter(rule -> !isBuiltIn(rule.name())).toList(), facts);
     }
 
     /** A rule's effects. */

@@ -16,24 +16,9 @@ import org.jspecify.annotations.Nullable;
  * lambdas and the business's own methods.
  */
 final class CheckThenAct {
-    private static final String DB = "kontor/sdk/Db";
-    private static final String TRANSACTION = DB + "$Transaction";
     private static final Set<String> WRITES = Set.of("create", "update", "upsert", "delete");
     /** These check and write in one step. */
     private static final Set<String> CONDITIONAL = Set.of("tryCreate", "tryUpdate");
-
-    private static final Set<String> WAITS = Set.of(
-            "kontor/sdk/Do.sleep",
-            "kontor/sdk/Do.sleepUntil",
-            "kontor/sdk/Do.next",
-            "kontor/sdk/Users.decide",
-            "kontor/sdk/builtin/CheckoutLink.outcome");
-    private static final Set<String> CALLS = Set.of(
-            "kontor/sdk/Do.step",
-            "kontor/sdk/Api.fetch",
-            "kontor/sdk/Ai.generate",
-            "kontor/sdk/Ai.embed",
-            "kontor/sdk/AiAgent.ask");
 
     private final ReachableCode code;
     private final Set<MethodKey> entered = new HashSet<>();
@@ -99,12 +84,11 @@ final class CheckThenAct {
     }
 
     private void call(MethodKey key) {
-        var name = key.owner() + "." + key.name();
-        if (key.owner().equals(TRANSACTION)) {
+        if (key.owner().equals(SdkCalls.TRANSACTION)) {
             verbs++;
             transactionWrites |= WRITES.contains(key.name());
             transactionChecks |= key.descriptor().contains("/Where;");
-        } else if (key.owner().equals(DB)) {
+        } else if (key.owner().equals(SdkCalls.DB)) {
             if (key.name().equals("atomically")) {
                 commit();
             } else if (WRITES.contains(key.name())) {
@@ -113,9 +97,9 @@ final class CheckThenAct {
                 waitsSinceRead = false;
                 reach(0);
             }
-        } else if (WAITS.contains(name)) {
+        } else if (SdkCalls.waits(key)) {
             waitsSinceRead = true;
-        } else if (CALLS.contains(name) || isPartner(key.owner())) {
+        } else if (SdkCalls.callsOutside(key)) {
             reach(1);
         } else {
             follow(key);
@@ -135,11 +119,6 @@ final class CheckThenAct {
     private void write() {
         waits |= lines.size() == 2 && waitsSinceRead;
         reach(2);
-    }
-
-    // Slack's send is a message: it cannot fail the run.
-    private static boolean isPartner(String owner) {
-        return owner.startsWith("kontor/sdk/api/") && owner.endsWith("Api") && !owner.endsWith("/SlackApi");
     }
 
     private void reach(int part) {

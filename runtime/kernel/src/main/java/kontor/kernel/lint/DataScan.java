@@ -46,6 +46,8 @@ final class DataScan implements RuleAnalysis {
     private final Map<Map.Entry<Object, SecretParts.Part>, SecretUse> secretUses = new ConcurrentHashMap<>();
 
     private final Map<String, Optional<String>> templates = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> readsTime = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> undoesInBranch = new ConcurrentHashMap<>();
     private final Set<String> records = new HashSet<>();
     private final Map<String, List<Method>> reached = new HashMap<>();
     private final Map<String, String> constants = new HashMap<>();
@@ -137,6 +139,37 @@ final class DataScan implements RuleAnalysis {
         var methods = methods(rule);
         return !methods.isEmpty()
                 && new Repetition(classes, uses, calls(), step).isOnceIn(methods.getFirst(), methods.size());
+    }
+
+    @Override
+    public boolean mayReadTimeAfterWait(String rule) {
+        return readsTime.computeIfAbsent(rule, this::readTimeUse);
+    }
+
+    private synchronized boolean readTimeUse(String rule) {
+        var called = methods(rule).stream()
+                .flatMap(method -> uses.calledBy(method).stream())
+                .toList();
+        return called.stream().anyMatch(SdkCalls::readsTime) && called.stream().anyMatch(SdkCalls::waitsForRuns);
+    }
+
+    /** A branch is a lambda or an object, so an {@code undo} that only plain calls lead to is the parent's. */
+    @Override
+    public boolean mayUndoInBranch(String rule) {
+        return undoesInBranch.computeIfAbsent(rule, this::readBranchUndos);
+    }
+
+    private synchronized boolean readBranchUndos(String rule) {
+        var methods = methods(rule);
+        var indirect = methods.stream()
+                .flatMap(method -> uses.of(method).stream())
+                .filter(use -> !(use instanceof Use.Call call)
+                        || call.isVirtual()
+                        || call.target().name().equals("<init>"))
+                .flatMap(calls()::targets)
+                .toList();
+        return methods.stream().noneMatch(method -> UndoScan.callsUndo(method.model()))
+                || calls().from(indirect).stream().anyMatch(method -> UndoScan.callsUndo(method.model()));
     }
 
     private synchronized Optional<Lambda> readLambda(Object lambda) {

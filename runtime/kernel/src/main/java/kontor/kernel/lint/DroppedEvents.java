@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import kontor.kernel.lint.WaitScan.Filter;
 import kontor.kernel.lint.WaitScan.Site;
+import kontor.sdk.Rule;
 import kontor.sdk.spi.Code;
 
 /** Finds the waits whose plain predicate may use up an event that another wait of the same run needs. */
@@ -28,7 +29,7 @@ final class DroppedEvents {
     }
 
     /** Returns a warning for each such wait of a rule. */
-    List<String> in(String rule, List<MethodKey> body) {
+    List<Caveat> in(String rule, List<MethodKey> body) {
         var methods = calls.from(body);
         var sites = new LinkedHashMap<MethodKey, List<Site>>();
         for (var method : methods) {
@@ -36,11 +37,13 @@ final class DroppedEvents {
             scan.read(method.model());
             sites.put(method.key(), scan.sites());
         }
-        var warnings = new ArrayList<String>();
+        var warnings = new ArrayList<Caveat>();
         for (var method : methods) {
             for (var site : sites.getOrDefault(method.key(), List.of())) {
                 if (site.filter() != Filter.SAFE && hasRival(site, methods, sites)) {
-                    warnings.add(warning(rule, new Frame(method, site.line(), null, false, 0)));
+                    warnings.add(new Caveat(
+                            warning(rule, new Frame(method, site.line(), null, false, 0)),
+                            Rule.Guarantee.KEEP_REJECTED_EVENTS));
                 }
             }
         }
@@ -48,13 +51,9 @@ final class DroppedEvents {
     }
 
     private boolean hasRival(Site site, List<Method> methods, Map<MethodKey, List<Site>> sites) {
-        var waits = new Repetition(
-                classes,
-                uses,
-                calls,
-                method -> sites.getOrDefault(method.key(), List.of()).stream()
-                        .filter(site::mayShareType)
-                        .count());
+        var waits = new Repetition(classes, uses, calls, method -> sites.getOrDefault(method.key(), List.of()).stream()
+                .filter(site::mayShareType)
+                .count());
         // In its next round, a constant predicate would reject the same events.
         return site.filter() == Filter.CONSTANT
                 ? methods.stream().mapToLong(waits.places()).sum() > 1

@@ -14,6 +14,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import kontor.kernel.model.Model;
+import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 
 /**
@@ -28,18 +30,36 @@ final class PolicyClocks {
 
     private PolicyClocks() {}
 
-    static List<String> warnings(List<ClassModel> classes) {
+    /** Returns their names. */
+    static Set<String> in(List<ClassModel> classes) {
         var scan = new PolicyClocks();
         int known;
         do {
             known = scan.timed.size();
             classes.forEach(type -> type.methods().forEach(method -> scan.read(type, method)));
         } while (scan.timed.size() > known);
-        return scan.policies.stream()
-                .map(policy -> Code.CLOCK_IN_POLICY + " the policy " + policy
-                        + " reads the clock, but only once, when it is loaded, so that time never advances;"
-                        + " use until(field) or since(field), which compare with the time of each request")
-                .toList();
+        return scan.policies;
+    }
+
+    static String warning(String policy) {
+        return Code.CLOCK_IN_POLICY + " " + problem(policy);
+    }
+
+    /** Refuses (KON-1135) such a policy if it has the meaning of edition 2. */
+    static void refuseNarrow(Set<String> policies, Model model) {
+        for (var name : policies) {
+            // The name of a nested class begins with those of the outer ones.
+            if (model.policies().entrySet().stream()
+                    .anyMatch(one -> one.getValue().isNarrow() && ("." + name).endsWith("." + one.getKey()))) {
+                throw new KontorException(Code.INVALID_POLICY, problem(name));
+            }
+        }
+    }
+
+    private static String problem(String policy) {
+        return "the policy " + policy
+                + " reads the clock, but only once, when it is loaded, so that time never advances;"
+                + " use until(field) or since(field), which compare with the time of each request";
     }
 
     private void read(ClassModel type, MethodModel method) {

@@ -62,19 +62,10 @@ final class PossibleCalls {
                         rule,
                         Stream.concat(own.stream(), common.stream())
                                 .flatMap(method -> found
-                                        .computeIfAbsent(method.key(), _ -> scan.apply(method.model(), usedBy(method)))
+                                        .computeIfAbsent(
+                                                method.key(), _ -> scan.apply(method.model(), uses.calledBy(method)))
                                         .stream())
                                 .collect(Collectors.toSet())));
         return result;
-    }
-
-    private List<MethodKey> usedBy(Method method) {
-        return uses.of(method).stream()
-                .flatMap(use -> switch (use) {
-                    case Use.Call call -> Stream.of(call.target());
-                    case Use.Lambda lambda -> Stream.of(lambda.call().target());
-                    case Use.Read _ -> Stream.<MethodKey>empty();
-                })
-                .toList();
     }
 }

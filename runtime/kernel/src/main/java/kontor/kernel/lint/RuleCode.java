@@ -54,6 +54,10 @@ public final class RuleCode {
             return code == null ? null : CheckThenAct.find(code);
         }
 
+        Hazards hazards(Wires wires) {
+            return code == null ? Hazards.NONE : HazardScan.of(code, wires);
+        }
+
         List<Method> methods() {
             return code == null ? List.of() : code.methods();
         }

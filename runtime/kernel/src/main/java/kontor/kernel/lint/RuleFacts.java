@@ -29,7 +29,8 @@ final class RuleFacts {
     private final Map<String, Facts> byFingerprint = new HashMap<>();
     private final Map<String, CheckThenAct.Finding> races = new HashMap<>();
     private final Map<String, Object> lambdas = new HashMap<>();
-    private final Map<String, List<String>> mistakes = new HashMap<>();
+    private final Map<String, List<Caveat>> mistakes = new HashMap<>();
+    private final Map<String, Hazards> hazards = new HashMap<>();
     private final Map<Body, String> fingerprints = new HashMap<>();
     private final Map<String, List<MethodKey>> bodies = new HashMap<>();
     private final Set<String> seemingWithoutUndo = new HashSet<>();
@@ -80,14 +81,13 @@ final class RuleFacts {
             bodies.put(
                     rule, reading.methods().stream().limit(1).map(Method::key).toList());
             var captured = CapturedChanges.in(reading.methods()).stream().map(change -> change.warning(rule));
+            var inEveryEdition = Stream.concat(captured, UnthrownRefusals.in(rule, reading.methods()).stream())
+                    .map(warning -> new Caveat(warning, null));
             mistakes.put(
                     rule,
-                    Stream.of(
-                                    captured.toList(),
-                                    UnthrownRefusals.in(rule, reading.methods()),
-                                    BranchUndos.in(rule, files, reading.methods()))
-                            .flatMap(List::stream)
+                    Stream.concat(inEveryEdition, BranchUndos.in(rule, files, reading.methods()).stream())
                             .toList());
+            hazards.put(rule, reading.hazards(wires));
         }
         return analyze(reading, reading.checkThenAct());
     }
@@ -113,13 +113,25 @@ final class RuleFacts {
     }
 
     /** Adds the warnings of a scan that gets the name and the method of each rule. */
-    void addMistakes(BiFunction<String, List<MethodKey>, List<String>> scan) {
+    void addMistakes(BiFunction<String, List<MethodKey>, List<Caveat>> scan) {
         mistakes.replaceAll((rule, known) -> Stream.concat(
                         known.stream(), scan.apply(rule, bodies.getOrDefault(rule, List.of())).stream())
                 .toList());
     }
 
-    List<String> mistakes(RuleModel rule) {
+    Hazards hazards(RuleModel rule) {
+        return hazards.getOrDefault(rule.name(), Hazards.NONE);
+    }
+
+    /** Whether its run may lose its turn between the read and the write of its {@link #race}. */
+    boolean mayActOnOutdatedCheck(RuleModel rule) {
+        return race(rule) instanceof CheckThenAct.Finding race
+                && !rule.options().parallel()
+                && !rule.flow().exclusive()
+                && (race.waits() || !(rule.keepsOrder() || rule.sharesTurns()));
+    }
+
+    List<Caveat> mistakes(RuleModel rule) {
         return mistakes.getOrDefault(rule.name(), List.of());
     }
 

@@ -77,4 +77,15 @@ final class UseIndex {
         all.addAll(classes.methods(owner, "<init>"));
         return all;
     }
+
+    /** Returns the methods that a method calls or refers to. */
+    List<MethodKey> calledBy(Method method) {
+        return of(method).stream()
+                .flatMap(use -> switch (use) {
+                    case Use.Call call -> Stream.of(call.target());
+                    case Use.Lambda lambda -> Stream.of(lambda.call().target());
+                    case Use.Read _ -> Stream.<MethodKey>empty();
+                })
+                .toList();
+    }
 }

@@ -3,9 +3,12 @@ package kontor.kernel.lint;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import kontor.sdk.builtin.$;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Relation;
@@ -19,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class Wires {
     private final Map<String, String> names = new HashMap<>();
     private final Map<String, Object> members = new HashMap<>();
+    private final Map<String, String> byRecord = new HashMap<>();
+    private final Map<String, List<String>> fields = new HashMap<>();
     private final boolean hasBuiltIn;
 
     /**
@@ -48,6 +53,13 @@ public final class Wires {
         }
         if (words instanceof Noun<?> noun) {
             names.put(key(words.getClass()), noun.name());
+            byRecord.put(key(noun.type()), noun.name());
+            fields.put(
+                    noun.name(),
+                    Stream.ofNullable(noun.type().getRecordComponents())
+                            .flatMap(Stream::of)
+                            .map(RecordComponent::getName)
+                            .toList());
         }
         for (var word : words.getClass().getFields()) {
             var member = Modifier.isStatic(word.getModifiers()) ? null : value(word, words);
@@ -100,6 +112,16 @@ public final class Wires {
     @Nullable
     String verb(String words, String field) {
         return names.get(words + " " + field);
+    }
+
+    /** Returns the wire name of the noun whose record has this class (internal name), or null if there is none. */
+    @Nullable
+    String nounOf(String record) {
+        return byRecord.get(record);
+    }
+
+    List<String> fieldsOf(String noun) {
+        return fields.getOrDefault(noun, List.of());
     }
 
     /** Returns the verb or field that an instruction loads, or null if it loads neither. */

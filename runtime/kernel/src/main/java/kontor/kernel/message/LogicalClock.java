@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import kontor.kernel.port.Store;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A hybrid logical clock that stamps the messages of a node ({@link Message#accepted()}), so that a later message never
@@ -23,6 +25,18 @@ public final class LogicalClock {
 
     private final AtomicReference<Instant> highest = new AtomicReference<>(Instant.MIN);
 
+    private final UnaryOperator<Instant> refined;
+
+    public LogicalClock() {
+        this(UnaryOperator.identity());
+    }
+
+    /** Creates the clock of a node in virtual time, where successive actions have the same time and must be told apart. */
+    @ApiStatus.Internal
+    public LogicalClock(UnaryOperator<Instant> refined) {
+        this.refined = refined;
+    }
+
     /** Continues after the newest stamps in a store. */
     public CompletionStage<Void> resume(Store store) {
         // Not decrypted, because one lost key must not keep a node from starting.
@@ -33,7 +47,8 @@ public final class LogicalClock {
     }
 
     /** Returns the next stamp, given the wall clock's time. */
-    public Instant stamp(Instant wall) {
+    public Instant stamp(Instant time) {
+        var wall = refined.apply(time);
         return highest.updateAndGet(
                 last -> last.isAfter(wall) && last.isBefore(wall.plus(MAX_AHEAD)) ? last.plusNanos(1) : wall);
     }

@@ -7,21 +7,36 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the currency of an amount in the entities of a noun. */
 public final class AmountCurrency {
     private static final String CURRENCY = "currency";
+    private static final Set<String> MONEY = Set.of("amount", "price", "cents");
 
     private final List<String> fields;
     private final boolean isBuiltIn;
+    private final boolean isMoney;
 
     /** Prepares this for the field with a dotted name. */
     public AmountCurrency(NounModel noun, String amount) {
         this.fields = currencies(noun, amount);
         this.isBuiltIn = noun.shape().isBuiltIn();
+        this.isMoney = (isBuiltIn
+                        && noun.field(amount) instanceof Shape.FieldShape field
+                        && field.shape() instanceof Shape.Decimal)
+                || MONEY.contains(amount.substring(amount.lastIndexOf('.') + 1))
+                || fields.stream().anyMatch((amount + CURRENCY)::equalsIgnoreCase);
+    }
+
+    /** Whether the field is certainly an amount in the currency of one other field. A weight or a quantity may stand beside a currency too. */
+    @ApiStatus.Internal
+    public boolean isCertain() {
+        return isMoney && fields.size() == 1;
     }
 
     /** Returns the dotted names of the fields on which the currency depends. */

@@ -186,6 +186,21 @@ public final class Model {
         return !withoutUndo.contains(run.fingerprint());
     }
 
+    /** Whether a rule of this code may register a compensation. */
+    @ApiStatus.Internal
+    public boolean mayUndo(RuleModel rule) {
+        return !withoutUndo.contains(rule.fingerprint());
+    }
+
+    /** Returns the guarantees with which a run of a rule begins. */
+    @ApiStatus.Internal
+    public Guarantees guaranteesOf(RuleModel rule) {
+        var own = rule.options().guarantees();
+        return !own.movesTimeAfterWaits() && analysis.mayReadTimeAfterWait(rule.name())
+                ? own.withTimeAfterWaits()
+                : own;
+    }
+
     /**
      * Returns the model of the same code as a retained release. It learns the names of the newest release but no later
      * defaults, because its runs must read their recorded steps as they did before.

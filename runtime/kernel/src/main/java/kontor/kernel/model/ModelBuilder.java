@@ -273,17 +273,18 @@ public final class ModelBuilder {
     }
 
     private void business(Class<? extends Business> type) {
+        var edition = Edition.of(type);
         var found = RuleFields.of(type);
         businesses.add(found.business().name());
         if (found.business().name().equals(type.getSimpleName())) {
             lineage = lineage.with(Lineage.ofBusiness(Shapes.names(type, type.getSimpleName())));
         }
         found.names().forEach(names -> lineage = lineage.with(Lineage.named(names)));
-        found.rules().forEach((name, rule) -> rule(name, found.business().name(), rule));
+        found.rules().forEach((name, rule) -> rule(name, found.business().name(), edition, rule));
         resources.putAll(found.resources());
         migrations.putAll(found.migrations());
         found.policies().forEach((name, policy) -> {
-            if (policies.put(name, policy) != null) {
+            if (policies.put(name, edition.meaningOf(policy)) != null) {
                 throw new KontorException(
                         Code.INVALID_POLICY,
                         "two policies are named " + name + "; rename the field or the class of one of them");
@@ -291,16 +292,17 @@ public final class ModelBuilder {
         });
     }
 
-    private void rule(String name, String business, Rule rule) {
+    private void rule(String name, String business, Edition edition, Rule rule) {
         if (!webhooks.keeps(name) || !numbering.keeps(name) || !checkout.keeps(name) || !reconciliation.keeps(name)) {
             return;
         }
         var model = switch (rule) {
             case Rule.On<?> on -> {
                 trigger(on);
-                yield RuleBodies.on(name, business, on, fingerprint.apply(name, on.lambda()));
+                yield RuleBodies.on(name, business, edition, on, fingerprint.apply(name, on.lambda()));
             }
-            case Rule.Every every -> RuleBodies.every(name, business, every, fingerprint.apply(name, every.body()));
+            case Rule.Every every ->
+                RuleBodies.every(name, business, edition, every, fingerprint.apply(name, every.body()));
         };
         if (rules.put(name, model) != null) {
             throw new KontorException(

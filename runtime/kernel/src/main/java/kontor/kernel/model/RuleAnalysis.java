@@ -53,6 +53,16 @@ public interface RuleAnalysis {
         return false;
     }
 
+    /** Whether a rule may read the time after a command, or in a branch or row. */
+    default boolean mayReadTimeAfterWait(String rule) {
+        return false;
+    }
+
+    /** Whether a branch of a rule may register a compensation. */
+    default boolean mayUndoInBranch(String rule) {
+        return true;
+    }
+
     /** The code of a lambda, with a fingerprint of all code that helps it to pick an element, and the fields from which it may pick one. */
     record Lambda(Sketch sketch, @Nullable String choice, List<Field> tables) {}
 

@@ -1,6 +1,7 @@
 package kontor.kernel.model;
 
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import kontor.kernel.flow.FlowControl;
 import kontor.kernel.flow.FlowControls;
@@ -12,6 +13,7 @@ import kontor.kernel.model.RuleModel.When;
 import kontor.kernel.schedule.Cron;
 import kontor.sdk.KontorException;
 import kontor.sdk.Rule;
+import kontor.sdk.Rule.Guarantee;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.AnyOf;
 import kontor.sdk.words.From;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class RuleBodies {
     private RuleBodies() {}
 
-    static <P> RuleModel on(String name, String business, Rule.On<P> rule, String fingerprint) {
+    static <P> RuleModel on(String name, String business, Edition edition, Rule.On<P> rule, String fingerprint) {
         var listens = switch (rule.source()) {
             case AnyOf<?> any -> new Listens.ToAny(any.noun());
             case Verb<?> verb -> new Listens.To(verb.name(), rule.answers());
@@ -50,11 +52,24 @@ final class RuleBodies {
                 name,
                 business,
                 listens,
-                new Options(rule.retry(), rule.timeout(), rule.isParallel(), rule.isInOrder()),
+                options(edition, rule, rule.isParallel(), rule.isInOrder()),
                 fingerprint,
                 sender == null ? when : new SenderFilter(sender, when),
                 rule.batchBody() == null ? body : batch(rule),
                 flow);
+    }
+
+    private static Options options(Edition edition, Rule rule, boolean parallel, boolean inOrder) {
+        var declined = rule.choices().entrySet().stream()
+                .filter(choice -> !choice.getValue())
+                .map(Map.Entry::getKey);
+        return new Options(
+                rule.retry(),
+                rule.timeout(),
+                parallel,
+                inOrder,
+                edition.guaranteesOf(rule),
+                Guarantees.NONE.with(declined.toArray(Guarantee[]::new)));
     }
 
     // Never left: the thread belongs to this attempt, whose compensations execute after the body has ended.
@@ -108,7 +123,7 @@ final class RuleBodies {
         };
     }
 
-    static RuleModel every(String name, String business, Rule.Every rule, String fingerprint) {
+    static RuleModel every(String name, String business, Edition edition, Rule.Every rule, String fingerprint) {
         var cron = cron(name, rule);
         Body body = _ -> {
             enter(rule.body());
@@ -119,7 +134,7 @@ final class RuleBodies {
                 name,
                 business,
                 new Listens.Ticks(cron, rule.missed(), rule.overlaps()),
-                new Options(rule.retry(), rule.timeout(), true),
+                options(edition, rule, true, false),
                 fingerprint,
                 _ -> true,
                 body,

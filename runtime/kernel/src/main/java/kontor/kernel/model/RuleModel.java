@@ -1,5 +1,6 @@
 package kontor.kernel.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import kontor.kernel.flow.FlowControl;
@@ -7,6 +8,8 @@ import kontor.kernel.message.Message;
 import kontor.kernel.schedule.Cron;
 import kontor.sdk.Missed;
 import kontor.sdk.Retry;
+import kontor.sdk.Rule.Guarantee;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +51,33 @@ public record RuleModel(
         record Ticks(Cron cron, Missed missed, boolean overlap) implements Listens {}
     }
 
-    /** The options of a rule; {@code inOrder} lets a run that waits for a retry keep its turn. */
-    public record Options(Retry retry, @Nullable Duration timeout, boolean parallel, boolean inOrder) {
+    /**
+     * The options of a rule.
+     *
+     * @param inOrder whether a run that waits for a retry keeps its turn
+     * @param guarantees those of its new runs. Internal to the runtime
+     * @param declined those that its author has turned off. Internal to the runtime
+     */
+    public record Options(
+            Retry retry,
+            @Nullable Duration timeout,
+            boolean parallel,
+            boolean inOrder,
+            @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = Guarantees.Absent.class)
+                    Guarantees guarantees,
+            @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = Guarantees.Absent.class)
+                    Guarantees declined) {
+        public Options {
+            // Empty sets are not stored.
+            guarantees = guarantees == null ? Guarantees.NONE : guarantees;
+            declined = declined == null ? Guarantees.NONE : declined;
+        }
+
+        /** Creates options without guarantees. */
+        public Options(Retry retry, @Nullable Duration timeout, boolean parallel, boolean inOrder) {
+            this(retry, timeout, parallel, inOrder, Guarantees.NONE, Guarantees.NONE);
+        }
+
         /** Creates options under which a run that waits for a retry lets others pass. */
         public Options(Retry retry, @Nullable Duration timeout, boolean parallel) {
             this(retry, timeout, parallel, false);
@@ -71,6 +99,39 @@ public record RuleModel(
     /** Returns whether this is the rule that carries out a command or action. */
     public boolean answers() {
         return listens instanceof Listens.To to && to.answers();
+    }
+
+    @ApiStatus.Internal
+    public boolean has(Guarantee guarantee) {
+        return options.guarantees().has(guarantee);
+    }
+
+    /** Whether it has a guarantee, or has turned it off. */
+    @ApiStatus.Internal
+    public boolean hasChosen(Guarantee guarantee) {
+        return has(guarantee) || options.declined().has(guarantee);
+    }
+
+    /** Whether its runs take turns with those of the business's other rules. */
+    @ApiStatus.Internal
+    public boolean sharesTurns() {
+        return has(Guarantee.SUBJECT_ORDER) && !hasOwnOrder();
+    }
+
+    /** Whether its options say in which order it handles a subject's messages. */
+    @ApiStatus.Internal
+    public boolean hasOwnOrder() {
+        return options.parallel() || flow.collect() != null || flow.turnKey() != null || isThrottled();
+    }
+
+    @ApiStatus.Internal
+    public boolean isThrottled() {
+        for (var limit : flow.limits()) {
+            if (limit.period() != null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**

@@ -200,7 +200,8 @@ public final class PersonalData {
                 commands.forEach(one -> all.setAll((ObjectNode) values(layout, id, one)));
                 yield all;
             }
-            case EntityCommand.Delete _, EntityCommand.Purge _, EntityCommand.Require _ -> Json.object();
+            case EntityCommand.Delete _, EntityCommand.Purge _, EntityCommand.Require _, EntityCommand.Expect _ ->
+                Json.object();
         };
     }
 

@@ -54,6 +54,10 @@ sealed interface Grant {
             return new Rows(policy, role, noun, access, where, next, only, bounds, options);
         }
 
+        Rows withAccess(Access next) {
+            return new Rows(policy, role, noun, next, where, claimed, only, bounds, options);
+        }
+
         Rows withOnly(Set<String> next) {
             return new Rows(policy, role, noun, access, where, claimed, next, bounds, options);
         }
@@ -163,6 +167,15 @@ sealed interface Grant {
                     || about.containsKey(component)
                     || (target != null
                             && (noun == null || target != noun.shape().type()));
+        }
+
+        /** Returns in how many ways the grants that it reaches name the owner of a row. */
+        long owners(List<Grant> grants, About about) {
+            return grants.stream()
+                    .filter(grant -> grant instanceof Rows rows && reaches(rows, about))
+                    .map(rows -> Set.copyOf(rows.claimed()))
+                    .distinct()
+                    .count();
         }
 
         /** Whether a message may be about the rows of a grant. A row that anyone may read is not therefore a role's to act on. */

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.sdk.KontorException;
+import kontor.sdk.Policy;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.PolicyClause.Reach;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,29 @@ public final class Policies {
         });
         grants.forEach(grant -> grant.claimed().forEach(field -> claims.add(field.claim())));
         grants.forEach(this::refuseUnreadableSubject);
+        var narrow = new NarrowGrants(defaults(), List.copyOf(grants));
+        grants.clear();
+        narrow.all().forEach(grant -> (isNarrow(grant) ? narrow.of(grant) : Stream.of(grant)).forEach(grants::add));
+        grants.stream()
+                .filter(Grant.Sends.class::isInstance)
+                .filter(this::isNarrow)
+                .forEach(this::refuseUndecided);
+    }
+
+    private boolean isNarrow(Grant grant) {
+        return model.policies().get(grant.policy()) instanceof Policy policy && policy.isNarrow();
+    }
+
+    private WideDefaults defaults() {
+        return new WideDefaults(model, rows().filter(Grant.Rows::reads).toList());
+    }
+
+    private void refuseUndecided(Grant grant) {
+        defaults().of(grant).findFirst().ifPresent(problem -> {
+            throw new KontorException(
+                    Code.INVALID_POLICY,
+                    "the policy " + grant.policy() + " must choose in edition 2, because it " + problem);
+        });
     }
 
     private void refuseUnreadableSubject(Grant grant) {
@@ -56,10 +80,7 @@ public final class Policies {
     }
 
     private void requireOneOwner(Grant.Sends sends, Grant.About about) {
-        long owners = rows().filter(rows -> sends.reaches(rows, about))
-                .map(rows -> Set.copyOf(rows.claimed()))
-                .distinct()
-                .count();
+        long owners = sends.owners(grants, about);
         if (owners != 1) {
             throw new KontorException(
                     Code.INVALID_POLICY,
@@ -110,10 +131,11 @@ public final class Policies {
 
     private Stream<List<String>> tiedTo(String claim, String role) {
         return grants.stream().filter(grant -> role.equals(grant.role())).flatMap(grant -> {
-            var owner = switch (grant) {
-                case Grant.Rows rows -> rows.noun().name();
-                case Grant.Sends sends -> sends.verb().name();
-            };
+            var owner =
+                    switch (grant) {
+                        case Grant.Rows rows -> rows.noun().name();
+                        case Grant.Sends sends -> sends.verb().name();
+                    };
             return grant.claimed().stream()
                     .filter(field -> field.claim().equals(claim))
                     .map(field -> List.of(owner, field.path()));
@@ -145,7 +167,7 @@ public final class Policies {
 
     /** Returns warnings about policies that may allow more than was meant (KON-1161), or are slow or without effect (KON-1136). */
     public List<String> warnings() {
-        var defaults = new WideDefaults(model, rows().filter(Grant.Rows::reads).toList());
+        var defaults = defaults();
         return grants.stream()
                 .flatMap(grant -> Stream.concat(
                         defaults.of(grant)
@@ -188,12 +210,14 @@ public final class Policies {
     }
 
     private Stream<String> unreadableReferences(Grant grant) {
-        var references = switch (grant) {
-            case Grant.Rows rows ->
-                References.declaredBy(rows.noun().shape()).entrySet().stream()
-                        .filter(reference -> (rows.writes() || rows.creates()) && rows.covers(reference.getKey()));
-            case Grant.Sends sends -> References.declaredBy(sends.verb().shape()).entrySet().stream();
-        };
+        var references =
+                switch (grant) {
+                    case Grant.Rows rows ->
+                        References.declaredBy(rows.noun().shape()).entrySet().stream()
+                                .filter(reference ->
+                                        (rows.writes() || rows.creates()) && rows.covers(reference.getKey()));
+                    case Grant.Sends sends -> References.declaredBy(sends.verb().shape()).entrySet().stream();
+                };
         return references
                 .filter(reference ->
                         grant.claimed().stream().noneMatch(field -> field.path().equals(reference.getKey())))

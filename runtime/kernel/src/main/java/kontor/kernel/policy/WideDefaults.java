@@ -25,7 +25,9 @@ record WideDefaults(Model model, List<Grant.Rows> readable) {
         return switch (grant) {
             case Grant.Rows rows ->
                 Stream.of(history(rows), changedFacts(rows), movableEnd(rows)).flatMap(problems -> problems);
-            case Grant.Sends sends -> Stream.concat(abouts(sends), subject(sends));
+            case Grant.Sends sends ->
+                Stream.concat(
+                        sends.about().keySet().stream().flatMap(component -> about(sends, component)), subject(sends));
         };
     }
 
@@ -36,7 +38,7 @@ record WideDefaults(Model model, List<Grant.Rows> readable) {
                 .toList();
     }
 
-    private Stream<String> history(Grant.Rows rows) {
+    Stream<String> history(Grant.Rows rows) {
         var isUndecided = rows.reads() && rows.hasHistory() && !rows.options().contains(Option.WITH_HISTORY);
         var undoesAnother = readBy(rows.role(), rows.noun()).stream()
                 .anyMatch(other -> !other.hasHistory() && !other.claimed().isEmpty());
@@ -47,7 +49,7 @@ record WideDefaults(Model model, List<Grant.Rows> readable) {
                 : Stream.empty();
     }
 
-    private static Stream<String> changedFacts(Grant.Rows rows) {
+    static Stream<String> changedFacts(Grant.Rows rows) {
         return rows.writes() && rows.noun().fact() && !rows.options().contains(Option.WITH_CHANGES)
                 ? Stream.of(
                         "lets callers rewrite existing facts of " + rows.noun().name()
@@ -55,7 +57,7 @@ record WideDefaults(Model model, List<Grant.Rows> readable) {
                 : Stream.empty();
     }
 
-    private static Stream<String> movableEnd(Grant.Rows rows) {
+    static Stream<String> movableEnd(Grant.Rows rows) {
         return rows.bounds().stream()
                 .filter(bound -> bound.isEnd()
                         && rows.writes()
@@ -66,17 +68,13 @@ record WideDefaults(Model model, List<Grant.Rows> readable) {
                         + "; name the other fields in only(...), or add withChanges() if that is intended");
     }
 
-    private Stream<String> abouts(Grant.Sends sends) {
-        return sends.about().entrySet().stream()
-                .filter(about -> about.getValue().reach() == Reach.UNDECIDED && !sends.fixes(about.getKey()))
-                .flatMap(about -> beyondOwn(
-                        sends,
-                        about.getKey(),
-                        readBy(sends.role(), about.getValue().noun()),
-                        "aboutOwn(...)"));
+    Stream<String> about(Grant.Sends sends, String component) {
+        return Stream.ofNullable(sends.about().get(component))
+                .filter(about -> about.reach() == Reach.UNDECIDED && !sends.fixes(component))
+                .flatMap(about -> beyondOwn(sends, component, readBy(sends.role(), about.noun()), "aboutOwn(...)"));
     }
 
-    private Stream<String> subject(Grant.Sends sends) {
+    Stream<String> subject(Grant.Sends sends) {
         var subject = sends.verb().subject();
         if (sends.subject() != SubjectCheck.NOT_FOREIGN) {
             return Stream.empty();

@@ -23,8 +23,10 @@ import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Misfits.Misfit;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.RuleModel;
 import kontor.kernel.release.ChangeReport.Data;
 import kontor.sdk.KontorException;
+import kontor.sdk.Rule;
 import kontor.sdk.spi.Code;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +70,7 @@ public final class DataCheck {
         var stored = store.nouns();
         stored.forEach(name -> table(name, stored));
         stored.forEach(this::constraints);
+        stored.forEach(this::searchableFields);
     }
 
     public List<Data> problems() {
@@ -300,9 +303,66 @@ public final class DataCheck {
             problems.add(data);
             return;
         }
-        notes.add(data.line());
+        reportZeros(noun, data);
         if (field != null) {
             unfilled.add(noun.name());
+        }
+    }
+
+    private void reportZeros(NounModel noun, Data zeros) {
+        var own = model.rules().stream()
+                .filter(rule -> !Manifest.isBuiltIn(rule.name()))
+                .toList();
+        var users = own.stream()
+                .filter(rule -> model.dataOf(rule.name())
+                        .stored()
+                        .contains(DataUse.nameOf(noun.shape().type())))
+                .toList();
+        boolean isRefused = zeros.refused()
+                && (users.isEmpty()
+                        ? !own.isEmpty() && own.stream().allMatch(rule -> rule.has(Rule.Guarantee.NO_INVENTED_ZEROS))
+                        : users.stream().anyMatch(rule -> rule.has(Rule.Guarantee.NO_INVENTED_ZEROS)));
+        var readers = users.stream()
+                .filter(rule -> !rule.hasChosen(Rule.Guarantee.NO_INVENTED_ZEROS))
+                .filter(rule -> model.dataOf(rule.name()).inRows(noun).stream()
+                        .anyMatch(component ->
+                                component.isRead() && component.path().equals(zeros.field())))
+                .map(RuleModel::name)
+                .toList();
+        if (isRefused || (zeros.refused() && !readers.isEmpty())) {
+            var use = isRefused ? "" : " in " + String.join(", ", readers);
+            problems.add(new Data(
+                    zeros.noun(),
+                    zeros.field(),
+                    zeros.problem() + use + ": give it a @Default or a Migration",
+                    zeros.rows(),
+                    isRefused));
+        } else {
+            notes.add(zeros.line());
+        }
+    }
+
+    private void searchableFields(String table) {
+        var noun = model.noun(table);
+        if (noun == null || noun.shape().isBuiltIn() || before == null) {
+            return;
+        }
+        for (var field : noun.fields()) {
+            if (field.searchable() && before.didNotSearch(noun, field)) {
+                long rows = store.rows(table)
+                        .filter(row -> FieldMigration.of(field) != null
+                                || field.names().stream().anyMatch(row::hasNonNull))
+                        .count();
+                if (rows > 0) {
+                    problems.add(new Data(
+                            noun.name(),
+                            field.name(),
+                            "becomes @Searchable, but a search misses these rows until you have run: kontor rebuild "
+                                    + noun.name(),
+                            rows,
+                            false));
+                }
+            }
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import kontor.kernel.flow.FlowControl;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.message.Ids;
@@ -45,13 +46,8 @@ public record Manifest(
         Map<String, Map<String, String>> verbs,
         Map<String, Rule> rules,
         List<String> awaited,
-
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
-        Map<String, String> forms,
-
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
-        List<Opening> openings,
-
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable Map<String, String> forms,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<Opening> openings,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, List<String>> waits) {
     /** Among the uses of a rule, the key of the fields that it changes, and the suffix of a command's reply. */
     static final String CHANGED = "changed fields";
@@ -62,6 +58,9 @@ public record Manifest(
     static final String TEMPLATES = "template names";
 
     static final String MAILED = " (mailed)";
+
+    /** Among the forms, the key of the searchable fields, between spaces. Earlier versions did not record them. */
+    private static final String SEARCHABLE = "searchable fields";
 
     /** A manifest that does not say which rule waits for what. */
     public Manifest(
@@ -112,15 +111,9 @@ public record Manifest(
             RuleModel.Options options,
             String fingerprint,
             List<String> words,
-
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            String collects,
-
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            Map<String, Map<String, String>> uses,
-
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            String constants) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String collects,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Map<String, String>> uses,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String constants) {
         /** A rule of which it is unknown which components it uses. */
         public Rule(
                 @Nullable String answers,
@@ -234,18 +227,16 @@ public record Manifest(
                 use.in(command.reply()).forEach(component -> add.accept(word + REPLY, component));
             }
         }
-        use.templates()
-                .forEach(name ->
-                        uses.computeIfAbsent(TEMPLATES, _ -> new TreeMap<>()).put(name, ""));
+        use.templates().forEach(name -> uses.computeIfAbsent(TEMPLATES, _ -> new TreeMap<>())
+                .put(name, ""));
         for (var noun : model.nouns()) {
             var known = use.inRows(noun);
             use.mailingAll().inRows(noun).stream()
                     .filter(component -> !known.contains(component))
                     .forEach(component -> add.accept(noun.name() + MAILED, component));
         }
-        use.changed()
-                .forEach(field ->
-                        uses.computeIfAbsent(CHANGED, _ -> new TreeMap<>()).put(field, ""));
+        use.changed().forEach(field -> uses.computeIfAbsent(CHANGED, _ -> new TreeMap<>())
+                .put(field, ""));
         return uses;
     }
 
@@ -262,7 +253,23 @@ public record Manifest(
             noun.fields().forEach(field -> forms.put(noun.name() + "." + field.name(), Constraints.signature(field)));
         });
         forms.values().removeIf(String::isEmpty);
+        forms.put(
+                SEARCHABLE,
+                model.nouns().stream()
+                        .filter(noun -> !noun.shape().isBuiltIn())
+                        .flatMap(noun -> noun.fields().stream()
+                                .filter(FieldShape::searchable)
+                                .map(field -> noun.name() + "." + field.name() + " "))
+                        .collect(Collectors.joining("", " ", "")));
         return forms;
+    }
+
+    /** Whether it is known that a field was not searchable in this release. */
+    boolean didNotSearch(NounModel noun, FieldShape field) {
+        return forms != null
+                && forms.get(SEARCHABLE) instanceof String fields
+                && noun.names().stream().noneMatch(owner -> field.names().stream()
+                        .anyMatch(name -> fields.contains(" " + owner + "." + name + " ")));
     }
 
     /** Whether this release is known to have had a field with the constraints that it has now. */

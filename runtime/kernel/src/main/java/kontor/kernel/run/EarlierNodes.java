@@ -33,8 +33,6 @@ public final class EarlierNodes {
             return stored;
         }
         var reason = release.stays().substring(NOTE.length());
-        return stored.following(
-                new RunRelease(release.id(), release.moves(), reason.isEmpty() ? null : reason, release.forced()),
-                stored.fingerprint());
+        return stored.following(release.staying(reason.isEmpty() ? null : reason), stored.fingerprint());
     }
 }

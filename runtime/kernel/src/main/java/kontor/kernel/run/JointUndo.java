@@ -1,6 +1,7 @@
 package kontor.kernel.run;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
 import org.jetbrains.annotations.ApiStatus;
@@ -13,9 +14,26 @@ import org.jspecify.annotations.Nullable;
  * @param step the step that has started them
  * @param pages at least as many as have been handed out
  * @param atOnce how many of them compensate at a time
+ * @param only the pages that compensate because their step has stopped them; empty for all
  */
 @ApiStatus.Internal
-public record JointUndo(int step, int pages, int atOnce) {
+public record JointUndo(int step, int pages, int atOnce, List<Integer> only) {
+    public JointUndo(int step, int pages, int atOnce) {
+        this(step, pages, atOnce, List.of());
+    }
+
+    /** Returns the pages of the branches that a step has stopped, given in ascending order. */
+    public static JointUndo ofStopped(int step, List<Integer> items) {
+        return new JointUndo(step, items.getLast() + 1, items.getLast() + 1, items);
+    }
+
+    /** Returns the page with which each of the lanes begins that visit them. A lane goes on with every {@code lanes}th page before it. */
+    public List<Integer> firstPages(int lanes) {
+        return only.isEmpty()
+                ? IntStream.rangeClosed(1, lanes).mapToObj(i -> pages - i).toList()
+                : only.reversed();
+    }
+
     /** Returns the pages that a registration names. */
     public static JointUndo of(StepRecord registration) {
         var noted = registration.outcome() instanceof Done(var value) ? value : Json.object();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import kontor.kernel.Limits;
 import kontor.kernel.entity.EntityCommand;
@@ -37,7 +38,9 @@ import kontor.kernel.run.replay.Values;
 import kontor.kernel.run.step.BatchInput;
 import kontor.kernel.run.step.BranchCall;
 import kontor.kernel.run.step.BranchSteps;
+import kontor.kernel.run.step.CheckedWrites;
 import kontor.kernel.run.step.EntitySteps;
+import kontor.kernel.run.step.FailedRows;
 import kontor.kernel.run.step.FileSteps;
 import kontor.kernel.run.step.JointUndoSteps;
 import kontor.kernel.run.step.MessageSteps;
@@ -45,9 +48,9 @@ import kontor.kernel.run.step.ModelSteps;
 import kontor.kernel.run.step.OwnStep;
 import kontor.kernel.run.step.OwnSteps;
 import kontor.kernel.run.step.QuerySteps;
+import kontor.kernel.run.step.ReservedReads;
 import kontor.kernel.run.step.Roster;
 import kontor.kernel.run.step.SqlSteps;
-import kontor.kernel.run.step.TransactionSteps;
 import kontor.kernel.run.step.WaitingInput;
 import kontor.kernel.webhook.ForwardRule;
 import kontor.kernel.where.Filters;
@@ -65,6 +68,7 @@ import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
 import kontor.sdk.Rate;
 import kontor.sdk.Receipt;
+import kontor.sdk.Rule.Guarantee;
 import kontor.sdk.StoredFile;
 import kontor.sdk.Unless;
 import kontor.sdk.spi.AgentPlan;
@@ -107,6 +111,7 @@ public final class KernelRun implements Run {
     private final MessageSteps messages;
     private final WaitSteps waits;
     private final EntitySteps entities;
+    private final CheckedWrites writes;
     private final ModelSteps models;
     private final QuerySteps queries;
     private final OwnSteps own;
@@ -120,7 +125,10 @@ public final class KernelRun implements Run {
         this.steps = new Steps(ticket, rule, code, host, trial);
         this.waits = new WaitSteps(ticket, host, steps);
         this.messages = new MessageSteps(ticket, rule, host, steps);
-        this.entities = new EntitySteps(ticket, rule, host, steps);
+        var reserved = new ReservedReads(ticket, host, steps);
+        steps.beforeEachRead(reserved::beforeRead);
+        this.entities = new EntitySteps(ticket, rule, host, steps, reserved);
+        this.writes = new CheckedWrites(ticket, rule, host, steps, entities, reserved);
         this.models = new ModelSteps(host, steps);
         this.queries = new QuerySteps(host, steps);
         this.own = new OwnSteps(rule, host, steps);
@@ -240,7 +248,12 @@ public final class KernelRun implements Run {
 
     @Override
     public Instant now() {
-        return steps.now();
+        return steps.present();
+    }
+
+    @Override
+    public Instant messageTime() {
+        return steps.messageTime();
     }
 
     @Override
@@ -317,7 +330,7 @@ public final class KernelRun implements Run {
     }
 
     private boolean sleep(Steps.Deadline until, Unless unless) {
-        if (until.asked().isAfter(now().plus(MAX_SLEEP))) {
+        if (until.asked().isAfter(steps.now().plus(MAX_SLEEP))) {
             throw new KontorException(
                     Code.SLEEP_TOO_LONG, "cannot sleep until " + until.asked() + ": the limit is five years");
         }
@@ -385,8 +398,17 @@ public final class KernelRun implements Run {
         var filter = Filters.of(model, where);
         JointUndoSteps.register(completed, steps);
         steps.arguments().branching(StepKind.EACH, body);
-        var summary = steps.each(model, filter, row -> body.run(Values.row(row, noun.type())));
+        int step = steps.journal().next();
+        var summary = steps.each(model, filter, row -> body.run(Values.row(writes.read(model, row), noun.type())));
         JointUndoSteps.requireRows(completed, summary);
+        requireRows(step, summary);
+    }
+
+    // A compensation that has left rows out must not count as done.
+    private void requireRows(int step, JsonNode summary) {
+        if (steps.has(Guarantee.EACH_THROWS) || steps.journal().compensations().isCompensating()) {
+            FailedRows.requireNone(step, summary, ticket, host, steps);
+        }
     }
 
     @Override
@@ -413,40 +435,53 @@ public final class KernelRun implements Run {
         return Values.row(steps.entity(noun(noun.name()), state), noun.type());
     }
 
+    /** The same for the answer to a read, with which later writes are compared. */
+    private <E> E readEntity(JsonNode state, Noun<E> noun) {
+        var model = noun(noun.name());
+        return Values.row(writes.read(model, steps.entity(model, state)), noun.type());
+    }
+
     @Override
     public <E> E create(Noun<E> noun, E entity) {
-        return entity(entities.create(noun(noun.name()), Json.of(entity)), noun);
+        return entity(writes.create(noun(noun.name()), Json.of(entity)), noun);
     }
 
     @Override
     public <E> E put(Noun<E> noun, E entity) {
-        return entity(entities.put(noun(noun.name()), Json.of(entity)), noun);
+        return entity(writes.put(noun(noun.name()), Json.of(entity)), noun);
     }
 
     @Override
     public <E> E update(Noun<E> noun, String id, List<Change<E>> changes) {
-        return entity(entities.update(noun(noun.name()), id, changes, false), noun);
+        return entity(writes.update(noun(noun.name()), id, changes, false), noun);
     }
 
     @Override
     public <E> Optional<E> tryUpdate(Noun<E> noun, String id, Where<E> where, List<Change<E>> changes) {
-        var updated = entities.tryUpdate(noun(noun.name()), id, where, changes);
+        var updated = writes.tryUpdate(noun(noun.name()), id, where, changes);
         return updated.isNull() ? Optional.empty() : Optional.of(entity(updated, noun));
     }
 
     @Override
     public Db.Committed atomically(Consumer<TransactionWrites> body) {
-        return new TransactionSteps(ticket, host, steps, entities).atomically(body);
+        return writes.atomically(body);
+    }
+
+    @Override
+    public <E> E modify(Noun<E> noun, String id, UnaryOperator<E> change) {
+        return entity(
+                writes.modify(noun(noun.name()), id, state -> Json.of(change.apply(Values.row(state, noun.type())))),
+                noun);
     }
 
     @Override
     public <E> E upsert(Noun<E> noun, String id, List<Change<E>> changes) {
-        return entity(entities.update(noun(noun.name()), id, changes, true), noun);
+        return entity(writes.update(noun(noun.name()), id, changes, true), noun);
     }
 
     @Override
     public <E> void delete(Noun<E> noun, String id) {
-        entities.delete(noun(noun.name()), id);
+        writes.delete(noun(noun.name()), id);
     }
 
     @Override
@@ -457,7 +492,11 @@ public final class KernelRun implements Run {
     @Override
     public <E> Optional<E> find(Noun<E> noun, String id) {
         var found = entities.find(noun(noun.name()), id);
-        return found.isNull() ? Optional.empty() : Optional.of(entity(found, noun));
+        if (found.isNull()) {
+            writes.missed(noun(noun.name()), id);
+            return Optional.empty();
+        }
+        return Optional.of(readEntity(found, noun));
     }
 
     @Override
@@ -466,14 +505,14 @@ public final class KernelRun implements Run {
         if (noun == null) {
             throw new KontorException(Code.NOUN_NOT_LOADED, type.getName() + " is not a noun of a loaded vocabulary");
         }
-        return Values.row(steps.entity(noun, entities.get(noun, id)), type);
+        return Values.row(writes.read(noun, steps.entity(noun, entities.get(noun, id))), type);
     }
 
     @Override
     public <E> Db.Versioned<E> versioned(Noun<E> noun, String id) {
         var read = entities.versioned(noun(noun.name()), id);
         return new Db.Versioned<>(
-                entity(read.path("state"), noun), read.path("version").asLong());
+                readEntity(read.path("state"), noun), read.path("version").asLong());
     }
 
     @Override
@@ -484,7 +523,7 @@ public final class KernelRun implements Run {
     @Override
     public <E> List<E> list(Noun<E> noun, Where<E> where, List<Sort<E>> sort, int limit) {
         var rows = entities.list(noun(noun.name()), where, List.copyOf(sort), limit);
-        return rows.stream().map(row -> entity(row, noun)).toList();
+        return rows.stream().map(row -> readEntity(row, noun)).toList();
     }
 
     @Override
@@ -551,7 +590,7 @@ public final class KernelRun implements Run {
 
     @Override
     public <E> List<Found<E>> search(Noun<E> noun, Embedding embedding, Where<E> where, int limit) {
-        return queries.search(noun(noun.name()), noun.type(), embedding, where, limit);
+        return queries.search(noun(noun.name()), state -> readEntity(state, noun), embedding, where, limit);
     }
 
     @Override
@@ -616,6 +655,7 @@ public final class KernelRun implements Run {
     public void each(String noun, Map<String, Object> where, Body<Map<String, Object>> body) {
         var model = noun(noun);
         var filter = Filters.parse(Json.of(where), model);
-        steps.each(model, filter, row -> body.run(Values.map(row)));
+        int step = steps.journal().next();
+        requireRows(step, steps.each(model, filter, row -> body.run(Values.map(row))));
     }
 }

@@ -24,6 +24,7 @@ import kontor.kernel.run.step.StepResults;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Opener;
 import kontor.sdk.Refusal;
+import kontor.sdk.Retry;
 import kontor.sdk.spi.Causes;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.FileAccess;
@@ -119,6 +120,12 @@ public final class OwnCode extends InsideStep {
     /** The class of the step's result. */
     public Class<?> resultType() {
         return step.type();
+    }
+
+    /** The step's own retry policy; null if it has the rule's. */
+    @ApiStatus.Internal
+    public @Nullable Retry retry() {
+        return step.policy().retry();
     }
 
     /** The idempotency key. */

@@ -28,6 +28,16 @@ public interface Precedent {
     /** Reports that the rule reads a component which a migration may have computed from an erased value. */
     default void mayReadErased(String component) {}
 
+    /** Whether {@code now()} takes the step with this index, given what the run itself would do. */
+    default boolean readsClock(int index, boolean own) {
+        return own;
+    }
+
+    /** Whether the write that has begun has really happened like this, so that it has not lost an update. */
+    default boolean hasHappened() {
+        return false;
+    }
+
     /** Returns the time at which a run continues after a step that has suspended it until {@code ended}. */
     default Instant continued(String run, int index, Instant ended) {
         return ended;

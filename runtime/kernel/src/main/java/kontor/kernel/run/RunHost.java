@@ -137,6 +137,12 @@ public interface RunHost {
         return false;
     }
 
+    /** Whether the cluster has a node of version 0.4.0 or earlier. */
+    @ApiStatus.Internal
+    default boolean hasNodeWithoutEditions() {
+        return false;
+    }
+
     /** Waits for a stage of the store. */
     <T> T await(CompletionStage<T> stage);
 
@@ -236,6 +242,10 @@ public interface RunHost {
         /** Its rule is paused, or its node cannot tell. */
         @ApiStatus.Internal
         record Paused() implements Suspension {}
+
+        /** It has discarded reads that were outdated, and keeps its turn for another attempt. */
+        @ApiStatus.Internal
+        record ReadAgain() implements Suspension {}
 
         /** The answer to a command takes long. */
         record Reply(int step) implements Suspension {}

@@ -9,6 +9,7 @@ import java.util.Objects;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.port.Gateway.Operation;
+import kontor.sdk.Rule.Guarantee;
 import kontor.sdk.spi.Code;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -281,6 +282,18 @@ public record RunRecord(
     /** Returns a copy that follows other code. */
     public RunRecord following(RunRelease release, String fingerprint) {
         return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, operations, release, queued);
+    }
+
+    /** Whether it has begun with a guarantee. */
+    @ApiStatus.Internal
+    public boolean has(Guarantee guarantee) {
+        return release.guarantees().has(guarantee);
+    }
+
+    /** Returns when it continues by itself. That is later than its timer if it keeps its turn through a long pause. */
+    @ApiStatus.Internal
+    public @Nullable Instant dueAt() {
+        return state == RunState.RETRYING && release.retryAt() != null ? release.retryAt() : timerAt();
     }
 
     /** Returns a copy that is queued after an attempt that ended in this way; null for one that is not queued. */

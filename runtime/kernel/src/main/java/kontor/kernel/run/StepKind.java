@@ -91,7 +91,7 @@ public enum StepKind {
     UNDOING("undoing", Request.OWN, Answer.VALUE, Repeated.NEVER, Shown.AS_TARGET),
     /** The marker once they are done. */
     UNDONE("undone", Request.OWN, Answer.VALUE, Repeated.NEVER, Shown.AS_TARGET),
-    /** Stands in for a step that a manual retry repeats, or that a pause has held before its call. A replay ignores it. */
+    /** Stands in for a step that a manual retry or a conflicting write repeats, or that a pause has held before its call. A replay ignores it. */
     DISCARDED("forgotten", Request.VALUE, Answer.VALUE, Repeated.ALWAYS, Shown.AS_TARGET),
     /** A step that a later release has recorded. It gets the most cautious answers. */
     UNKNOWN("", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_TARGET);
@@ -230,6 +230,22 @@ public enum StepKind {
         };
     }
 
+    /** Whether the step only reads, so that a run which has computed with an outdated value can take it again. */
+    @ApiStatus.Internal
+    public boolean mayBeTakenAgain() {
+        return switch (this) {
+            case CLOCK, CALENDAR -> true;
+            case FAILURES, SETTLED, VERSION, BRANCHES_UNDONE -> false;
+            default -> repeated == Repeated.ALWAYS;
+        };
+    }
+
+    /** Returns the kind of the step that a record has {@linkplain #discarded discarded}. */
+    @ApiStatus.Internal
+    public static StepKind ofDiscarded(StepRecord step) {
+        return BY_WORD.getOrDefault(step.target().split(" ", 2)[0], UNKNOWN);
+    }
+
     /** Whether the step registers a compensation. */
     @ApiStatus.Internal
     public boolean registersUndo() {
@@ -286,12 +302,18 @@ public enum StepKind {
     /** Returns the record that replaces a step, so that a replay takes it anew. */
     @ApiStatus.Internal
     public static StepRecord discarded(StepRecord step, Instant now) {
+        return discarded(step, Json.object(), now);
+    }
+
+    /** The same, with a note for the next attempt as its request. */
+    @ApiStatus.Internal
+    public static StepRecord discarded(StepRecord step, JsonNode note, Instant now) {
         return new StepRecord(
                 step.index(),
                 DISCARDED.word(),
                 step.kind() + " " + step.target(),
                 "",
-                Json.object(),
+                note,
                 new Outcome.Done(Json.of(null)),
                 step.startedAt(),
                 now,

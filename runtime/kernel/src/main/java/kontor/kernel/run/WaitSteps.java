@@ -32,6 +32,7 @@ import kontor.kernel.where.WaitQueries;
 import kontor.kernel.where.Wanted;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Test;
+import kontor.sdk.Rule.Guarantee;
 import kontor.sdk.Unless;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Awaitable;
@@ -60,8 +61,9 @@ public final class WaitSteps {
 
     /** One kind of message that a step waits for. */
     private record Case(String type, Map<String, String> where, SeenMessages.Wait seen) {
-        Map<String, String> wanted() {
-            return Wanted.of(where, seen.seen());
+        Suspension.Next at(int step, @Nullable Instant due) {
+            var position = seen.position();
+            return new Suspension.Next(step, type, Wanted.of(where, position.seen()), position.since(), due);
         }
     }
 
@@ -83,12 +85,10 @@ public final class WaitSteps {
             return isRow ? Values.row(own, event.payload()) : Values.of(own, event.payload());
         };
         Predicate<JsonNode> passes = match -> test == null || test.test(payload.apply(match.get("data")));
-        var found = first(
-                cases,
-                until,
-                test instanceof WaitFilter<P> filter && filter.keepsOthers()
-                        ? keepingOthers(cases.getFirst(), passes)
-                        : passes);
+        boolean keepsOthers = test instanceof WaitFilter<P> filter
+                ? filter.keepsOthers()
+                : test != null && steps.has(Guarantee.KEEP_REJECTED_EVENTS);
+        var found = first(cases, until, keepsOthers ? keepingOthers(cases.getFirst(), passes) : passes);
         return found.isNull() || found.has("which") ? Optional.empty() : Optional.of(payload.apply(found.get("data")));
     }
 
@@ -141,19 +141,12 @@ public final class WaitSteps {
     private JsonNode arrived(int step, List<Case> cases, Instant due) {
         var queries = new WaitQueries(host.model(), host.store());
         for (int i = 0; i < cases.size(); i++) {
-            var one = cases.get(i);
+            var wait = cases.get(i).at(step, due);
             var found = StoreRefusal.await(
                     host,
                     queries.arrived(new Waiting(
-                            ticket.run().id(),
-                            step,
-                            ticket.run().shard(),
-                            one.wanted(),
-                            one.seen().since(),
-                            one.type())));
-            if (found.isPresent()
-                    && !Wanted.isLate(
-                            found.get(), Wanted.credible(due, one.seen().since()), host.clock())) {
+                            ticket.run().id(), step, ticket.run().shard(), wait.equals(), wait.since(), wait.type())));
+            if (found.isPresent() && !Wanted.isLate(found.get(), Wanted.credible(due, wait.since()), host.clock())) {
                 return new WaitKey(step, i, cases.size()).outcome(found.get());
             }
         }
@@ -177,6 +170,9 @@ public final class WaitSteps {
         while (true) {
             var found = steps.next(cases.getFirst().type(), request, step -> suspension(step, cases, due));
             if (found.isNull() || (take(cases, found) && (found.has("which") || test.test(found)))) {
+                if (!found.isNull() && steps.has(Guarantee.EARLIEST_EVENT_WINS)) {
+                    new RivalBranches(ticket, host, steps).yieldToEarlier(found);
+                }
                 return found;
             }
         }
@@ -184,31 +180,28 @@ public final class WaitSteps {
 
     private boolean take(List<Case> cases, JsonNode found) {
         var one = cases.get(Math.min(found.path("which").asInt(), cases.size() - 1));
-        var id = found.get("id").asText();
-        var accepted = Instant.parse(found.get("accepted").asText());
-        one.seen().passOver(id, accepted);
-        return steps.seen().take(id, one.type(), accepted);
+        return one.seen()
+                .receive(
+                        found.get("id").asText(),
+                        Instant.parse(found.get("accepted").asText()));
     }
 
     private Suspension suspension(int step, List<Case> cases, @Nullable Instant due) {
+        var waits = new ArrayList<Suspension.Next>();
         for (var one : cases) {
             var reason = whyNever(steps.code(), one.type(), one.where());
             if (reason != null) {
                 throw new KontorException(
                         Code.INVALID_WAIT, "the wait for " + one.type() + " can never match: " + reason);
             }
-            requireKept(one);
+            waits.add(one.at(step, due));
+            requireKept(one, waits.getLast().since());
         }
-        var waits = cases.stream()
-                .map(one -> new Suspension.Next(
-                        step, one.type(), one.wanted(), one.seen().since(), due))
-                .toList();
         return waits.size() == 1 ? waits.getFirst() : new Suspension.AnyOf(waits);
     }
 
     // Also if a later message would match, because a deleted one may have been the first.
-    private void requireKept(Case wait) {
-        var since = wait.seen().since();
+    private void requireKept(Case wait, Instant since) {
         if (since.plus(RECENT).isAfter(host.clock()) || isForOwnTask(wait) || !host.hasStore()) {
             return;
         }
@@ -251,7 +244,9 @@ public final class WaitSteps {
             where.put(verb.subject(), where.remove(Condition.SUBJECT));
         }
         return new Case(
-                type, where, steps.seen().new Wait(type, steps.levels().origin().accepted()));
+                type,
+                where,
+                steps.seen().new Wait(type, where, steps.levels().origin().accepted()));
     }
 
     private static void equalities(Condition<?> condition, Map<String, String> equals) {

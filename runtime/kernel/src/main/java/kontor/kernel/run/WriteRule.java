@@ -3,6 +3,7 @@ package kontor.kernel.run;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import kontor.kernel.Names;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Message;
@@ -22,7 +23,7 @@ import kontor.sdk.spi.Run;
 /** The rule that carries out writes over HTTP: a run like any other, so that history names its cause. */
 public final class WriteRule {
     /** The rule's name. */
-    public static final String NAME = "Kontor.write";
+    public static final String NAME = Names.WRITE_RULE;
 
     private WriteRule() {}
 
@@ -105,7 +106,8 @@ public final class WriteRule {
     private static int status(EntityCommand command) {
         return switch (command) {
             case EntityCommand.Create _, EntityCommand.Put _ -> 201;
-            case EntityCommand.Update _, EntityCommand.Require _, EntityCommand.Prepare _ -> 200;
+            case EntityCommand.Update _, EntityCommand.Require _, EntityCommand.Expect _, EntityCommand.Prepare _ ->
+                200;
             // The write follows its condition.
             case EntityCommand.Sequence(var commands) -> status(commands.get(1));
             case EntityCommand.Delete _, EntityCommand.Purge _ -> 204;

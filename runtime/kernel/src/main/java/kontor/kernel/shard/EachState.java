@@ -142,7 +142,24 @@ public record EachState(
     public EachState afterBranch() {
         var pages = new ArrayList<>(inFlight);
         pages.add(nextPage);
-        return of(Objects.requireNonNull(branches), nextPage + 1, List.copyOf(pages), completed, failed);
+        return new EachState(
+                noun,
+                where,
+                null,
+                nextPage + 1 >= Objects.requireNonNull(branches).count(),
+                nextPage + 1,
+                List.copyOf(pages),
+                completed,
+                failed,
+                List.of(),
+                branches,
+                workingWithNext());
+    }
+
+    private @Nullable List<Integer> workingWithNext() {
+        return working == null
+                ? null
+                : Stream.concat(working.stream(), Stream.of(nextPage)).toList();
     }
 
     /** Returns the state after these ids were read. Unless there are none, they are the page {@code nextPage}. */
@@ -163,9 +180,7 @@ public record EachState(
                 failed,
                 failures,
                 null,
-                working == null || ids.isEmpty()
-                        ? working
-                        : Stream.concat(working.stream(), Stream.of(nextPage)).toList());
+                ids.isEmpty() ? working : workingWithNext());
     }
 
     /** Returns the state after a page has reported, with this many bytes. */

@@ -115,6 +115,7 @@ public final class NewEntities {
                     EntityCommand.Purge _,
                     EntityCommand.IfVersion _,
                     EntityCommand.Require _,
+                    EntityCommand.Expect _,
                     EntityCommand.Sequence _,
                     EntityCommand.Prepare _ -> false;
         };

@@ -83,6 +83,10 @@ public sealed interface ShardCommand {
     @ApiStatus.Internal
     record Reserved(TransactionRow.Reservation reservation) implements ShardCommand {}
 
+    /** An entity has added the change to a reservation that had none. */
+    @ApiStatus.Internal
+    record Extended(TransactionRow.Reservation reservation) implements ShardCommand {}
+
     /** An entity has written the change of its reservation. */
     @ApiStatus.Internal
     record Applied(TransactionRow.Reservation reservation) implements ShardCommand {}

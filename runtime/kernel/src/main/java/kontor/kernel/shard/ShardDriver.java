@@ -144,7 +144,7 @@ public final class ShardDriver {
         }
         machine.handle(command, now, decided);
         decided.urgency().commandEnded();
-        expectsVote = command instanceof ShardCommand.Reserved;
+        expectsVote = command instanceof ShardCommand.Reserved || command instanceof ShardCommand.Extended;
     }
 
     /** Switches to this release. Returns whether the shard had another one. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 import kontor.kernel.flow.FlowFigures;
@@ -189,9 +190,9 @@ public final class ShardMachine {
                 context, timers, answers, turns, queue, order, reads, table, passes, coordinator, loadedRuns);
         rows = new WaitingRows(outbox, pages, turns, table);
         runs = new Runs(
-                context, turns, queue, reads, table, passes, batches, coordinator, loadedRuns, dispatcher, rows);
+                context, turns, order, queue, reads, table, passes, batches, coordinator, loadedRuns, dispatcher, rows);
         inbox = new Inbox(context, waiters, pages, runs, participants, queue);
-        ticks = new Ticks(context, inbox, snapshot);
+        ticks = new Ticks(context, inbox, reads, each, snapshot);
         completion = new RunCompletion(context, outbox, reads, pages, rows, batches, runs, ticks, visits);
         attempts = new Attempts(context, outbox, reads, table, passes, each, runs, completion, coordinator, visits);
         unused = new UnusedBranches(context, outbox, notices, completion);
@@ -227,6 +228,12 @@ public final class ShardMachine {
         context.nameRuns(naming);
     }
 
+    /** Lets the shard ask whether its cluster has a node of version 0.4.0 or earlier. */
+    @ApiStatus.Internal
+    public void watchVersions(BooleanSupplier hasNodeWithoutEditions) {
+        context.watchVersions(hasNodeWithoutEditions);
+    }
+
     /** Returns the horizon with which to read a snapshot. It reaches the retry of every run that keeps its turn. */
     @ApiStatus.Internal
     public static Instant reach(Instant now, Instant horizon) {
@@ -236,9 +243,11 @@ public final class ShardMachine {
 
     /** Resumes the work that was under way when the snapshot was taken. */
     public void recover(ShardSnapshot snapshot, Instant now, Out out) {
+        context.at(now);
         participants.recover(snapshot.flow(), now, out);
         coordinator.recover(snapshot.flow(), now, out);
         passes.recover(snapshot.flow(), now, out);
+        order.restoreAtGates(now);
         visits.recover(snapshot.flow(), out);
         // Pages first: one of their runs may end while it is recovered.
         snapshot.pages().forEach(page -> pages.open(page.message(), page.open(), page.completed(), page.failed()));
@@ -266,7 +275,7 @@ public final class ShardMachine {
                         snapshot.active().stream().map(active -> ListedRun.of(active.run())),
                         snapshot.listed().stream())
                 .toList();
-        RecoveryOrder.visit(context.model(), all, run -> order.isTurnTaken(run.rule(), run.subject()), run -> {
+        RecoveryOrder.visit(all, order::keyOf, run -> order.isTurnTaken(run.rule(), run.subject()), run -> {
             if (read.get(run.id()) instanceof ActiveRun active) {
                 context.clock().observe(active.message().accepted());
                 suspended.recover(active, now, out);
@@ -299,6 +308,7 @@ public final class ShardMachine {
 
     /** Switches to another release. */
     public void deploy(Model next, Instant now, Out out) {
+        context.at(now);
         context.deploy(next);
         passes.review(now, out);
         ticks.deploy(now, out);
@@ -317,6 +327,7 @@ public final class ShardMachine {
 
     /** Ends a pause. For timers and ticks it was like a time in which the shard was down. */
     void resume(Instant now, Out out) {
+        context.at(now);
         context.pauses().setNodePaused(false);
         timers.addDeferred();
         answers.addDeferred();
@@ -332,6 +343,7 @@ public final class ShardMachine {
 
     /** Follows a change of those pauses. */
     void follow(KnownPauses known, ResumeRates rates, Instant now, Out out) {
+        context.at(now);
         var knownBefore = context.pauses().follow(known, rates);
         var before = knownBefore.rules();
         var pauses = known.rules();
@@ -352,6 +364,7 @@ public final class ShardMachine {
 
     /** Handles a command, and adds the decisions to {@code out}. */
     public void handle(ShardCommand command, Instant now, Out out) {
+        context.at(now);
         switch (command) {
             case ShardCommand.Submit submit -> inbox.submit(submit, now, out);
             case ShardCommand.Watch(var run, var waiter) -> watch(run, waiter, out);
@@ -366,9 +379,12 @@ public final class ShardMachine {
                 attempts.record(run, token, progress, now, out);
             case ShardCommand.Transact transact -> attempts.transact(transact, now, out);
             case ShardCommand.Reserved(var reservation) -> participants.reserved(reservation, now, out);
+            case ShardCommand.Extended(var reservation) -> participants.extended(reservation, now, out);
             case ShardCommand.Applied(var reservation) -> participants.applied(reservation, now, out);
-            case ShardCommand.Suspend(var run, var token, var progress, var reason) ->
+            case ShardCommand.Suspend(var run, var token, var progress, var reason) -> {
                 attempts.suspend(run, token, progress, reason, now, out);
+                ticks.mayRest(run, out);
+            }
             case ShardCommand.Finish(var run, var token, var progress, var end) ->
                 attempts.finish(run, token, progress, end, now, out);
             case ShardCommand.Cancelled(var run, var token, var progress) ->
@@ -378,8 +394,10 @@ public final class ShardMachine {
             case ShardCommand.NotLoaded(var run, var missing) -> notLoaded(run, missing, now, out);
             case ShardCommand.DelayedRead(var key, var message) -> delayed.read(key, message, now, out);
             case ShardCommand.RunsOfPage(var key, var ids) -> visits.read(key, ids, Moment.of(now), out);
-            case ShardCommand.PageRead(var parent, var step, var ids) ->
+            case ShardCommand.PageRead(var parent, var step, var ids) -> {
                 each.read(parent, step, ids, Moment.of(now), out);
+                ticks.mayRest(parent.run().id(), out);
+            }
             case ShardCommand.PageRefused(var run, var step, var refusal) ->
                 each.refused(run, step, refusal, Moment.of(now), out);
             case ShardCommand.Matched(var run, var step, var message) -> attempts.matched(run, step, message, now, out);
@@ -487,6 +505,7 @@ public final class ShardMachine {
         } else if (!operations.loaded(active, now, out)) {
             suspended.wake(active, now, out);
         }
+        ticks.loaded(active, Moment.of(now), out);
         runs.readAgain(run, out);
         endRead(run);
     }
@@ -521,7 +540,10 @@ public final class ShardMachine {
             case Envelope.Flow(var signal) -> signal(signal, now.clock(), out);
             case Envelope.Transaction(var signal) -> signal(signal, now.clock(), out);
             case Envelope.PageDone done when !each.isOpen(done.run(), done.step()) -> unused.late(done, now, out);
-            case Envelope.PageDone done -> each.done(done, now, out);
+            case Envelope.PageDone done -> {
+                each.done(done, now, out);
+                ticks.mayRest(done.run(), out);
+            }
             case Envelope.PageCancelled page -> completion.cancelPage(page, now, out);
         }
     }
@@ -548,7 +570,10 @@ public final class ShardMachine {
             case GateSignal.Visit visit -> visits.arrived(visit, out);
             case GateSignal.Visited(var visit) -> visits.visited(visit, Moment.of(now), out);
             case GateSignal.Yield(var run, var step, var page)
-            when page != null -> each.waits(run, step, page, Moment.of(now), out);
+            when page != null -> {
+                each.waits(run, step, page, Moment.of(now), out);
+                ticks.mayRest(run, out);
+            }
             case GateSignal.Yield(var run, var step, var _) -> attempts.giveWay(run, step, now, out);
         }
     }

@@ -13,6 +13,7 @@ import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
+import kontor.sdk.spi.Code;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -106,6 +107,9 @@ public record ShardSnapshot(
      * What a recovering shard must know of a run in order to leave it in the store.
      *
      * @param isRow whether it is a row or a branch
+     * @param message tells its message from the others of its subject
+     * @param isFromRun whether a run has sent its message
+     * @param lacksEntity whether its last attempt has failed because an entity does not exist
      */
     @ApiStatus.Internal
     public record ListedRun(
@@ -118,7 +122,10 @@ public record ShardSnapshot(
             @Nullable Instant wakeAt,
             boolean isCancelling,
             @Nullable Instant lacksTurnSince,
-            boolean hasNotBegun) {
+            boolean hasNotBegun,
+            long message,
+            boolean isFromRun,
+            boolean lacksEntity) {
         /** Drops the rest of a record, whose error alone may have kilobytes. */
         public static ListedRun of(RunRecord run) {
             return new ListedRun(
@@ -131,7 +138,19 @@ public record ShardSnapshot(
                     run.timerAt(),
                     run.isCancelling(),
                     run.lacksTurn() ? Objects.requireNonNullElse(run.wakeAt(), run.startedAt()) : null,
-                    run.queued() == PreviousAttempt.NONE);
+                    run.queued() == PreviousAttempt.NONE,
+                    mix(mix(run.source().length(), run.source()), run.message()),
+                    run.source().equals(Message.RUNS),
+                    run.error() != null && Code.NO_ENTITY.is(run.error().code()));
+        }
+
+        // FNV-1a. A million runs may be listed, and a text for each would take a hundred bytes.
+        private static long mix(long start, String text) {
+            long hash = start;
+            for (int i = 0; i < text.length(); i++) {
+                hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
+            }
+            return hash;
         }
     }
 

@@ -47,10 +47,9 @@ class UndoTest {
     }
 
     private void throwsCode(String code) {
-        assertThat(host.end())
-                .isInstanceOfSatisfying(
-                        End.Threw.class,
-                        end -> assertThat(end.code()).as(end.detail()).isEqualTo(code));
+        assertThat(host.end()).isInstanceOfSatisfying(End.Threw.class, end -> assertThat(end.code())
+                .as(end.detail())
+                .isEqualTo(code));
     }
 
     @Test
@@ -211,21 +210,18 @@ class UndoTest {
             undo(() -> db.upsert($.Item, "b", $.Item.stock.plus(2)));
         });
 
-        assertThat(host.end())
-                .isInstanceOfSatisfying(
-                        End.Stopped.class, end -> assertThat(end.code()).isEqualTo("KON-5102"));
+        assertThat(host.end()).isInstanceOfSatisfying(End.Stopped.class, end -> assertThat(end.code())
+                .isEqualTo("KON-5102"));
     }
 
     @Test
-    void neitherEachNorUndoIsAllowedInAnUndo() {
+    void anUndoIsNotAllowedInAnUndo() {
         Task body = () -> {
             undo(() -> {
-                for (var one : List.<Task>of(() -> each($.Item, item -> {}), () -> undo(() -> {}))) {
-                    try {
-                        one.run();
-                    } catch (KontorException e) {
-                        seen.add(e.code());
-                    }
+                try {
+                    undo(() -> {});
+                } catch (KontorException e) {
+                    seen.add(e.code());
                 }
             });
             throw refuse("sold out");
@@ -234,7 +230,7 @@ class UndoTest {
         failsForGood();
         host.attempt(body);
 
-        assertThat(seen).containsExactly("KON-2468", "KON-2468");
+        assertThat(seen).containsExactly("KON-2468");
     }
 
     @Test

@@ -32,6 +32,11 @@ interface Guide {
         return action.get();
     }
 
+    /** Whether {@code now()} takes the step with this index, given what the run itself would do. */
+    default boolean readsClock(int index, boolean own) {
+        return own;
+    }
+
     /** Reports that the current step gets an answer that nobody has given. */
     void assumes();
 

@@ -117,6 +117,16 @@ final class SwitchedOff implements Outside {
         }
 
         @Override
+        public boolean readsClock(int index, boolean own) {
+            return guide.readsClock(index, own);
+        }
+
+        @Override
+        public boolean hasHappened() {
+            return guide.recorded() != null;
+        }
+
+        @Override
         public void lacksSecret() {
             guide.lacksSecret();
         }

@@ -21,6 +21,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.WriteRule;
+import kontor.kernel.run.replay.RunTime;
 import kontor.kernel.shard.EachPage;
 import kontor.node.whatif.BacktestReport.Example;
 import kontor.node.whatif.BacktestReport.Kind;
@@ -373,6 +374,17 @@ final class Trace implements Guide {
         var verb = comparison.model.verb(found.path("type").asText(step.target()));
         var data = found.path("data");
         return new Outcome.Done(verb == null || !data.isObject() ? data : Translation.known(verb.shape(), data));
+    }
+
+    // A copy has no queues, so only the twin knows where the time has moved.
+    @Override
+    public boolean readsClock(int index, boolean own) {
+        return twin == null || standing.isShifted()
+                ? own
+                : pairing.unpaired().stream()
+                        .findFirst()
+                        .filter(next -> StepKind.CLOCK.is(next) && next.target().equals(RunTime.PRESENT))
+                        .isPresent();
     }
 
     /** Returns the time at which the twin has continued after a step, as long as the edit has not moved the run. */

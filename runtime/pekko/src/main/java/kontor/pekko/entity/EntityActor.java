@@ -375,6 +375,11 @@ public final class EntityActor extends EventSourcedEntity<Routed> {
         }
 
         @Override
+        public void extend(TransactionRow.Reservation reservation) {
+            shard.incarnation().reserved().extend(reservation);
+        }
+
+        @Override
         public void applied(TransactionRow.Reservation reservation) {
             shard.tell(new ShardCommand.Applied(reservation));
         }

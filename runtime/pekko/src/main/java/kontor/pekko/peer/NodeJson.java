@@ -43,6 +43,7 @@ public final class NodeJson {
                 new NamedType(EntityCommand.IfVersion.class, "if-version"),
                 new NamedType(EntityCommand.WithoutRules.class, "without-rules"),
                 new NamedType(EntityCommand.Require.class, "require"),
+                new NamedType(EntityCommand.Expect.class, "expect"),
                 new NamedType(EntityCommand.Sequence.class, "sequence"),
                 new NamedType(EntityCommand.Prepare.class, "prepare"),
                 new NamedType(EntityAnswer.Prepared.class, "prepared"),

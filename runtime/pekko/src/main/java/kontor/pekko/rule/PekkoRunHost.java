@@ -46,11 +46,15 @@ import kontor.pekko.shard.LocalShards.LocalShard;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Carries out the requests of a rule's body on its thread, through the shard actor, the entities and the connectors. */
 public final class PekkoRunHost implements RunHost {
     /** The role of the nodes that know transactions and conditional writes. */
     public static final String TRANSACTIONS_ROLE = "transactions";
+
+    /** The role of the nodes that know the guarantees of runs, and let entities check what a run has read. */
+    public static final String EDITIONS_ROLE = "editions";
 
     private static final Progress NOTHING = new Progress(List.of(), List.of());
 
@@ -351,6 +355,16 @@ public final class PekkoRunHost implements RunHost {
     @Override
     public boolean hasOlderNode() {
         return node.settings().clustered() && !Membership.allHave(node.system(), TRANSACTIONS_ROLE);
+    }
+
+    @Override
+    public boolean hasNodeWithoutEditions() {
+        return hasNodeWithoutEditions(node.settings().clustered(), node.system());
+    }
+
+    /** Whether a node is in a cluster with one of version 0.4.0 or earlier. */
+    public static boolean hasNodeWithoutEditions(boolean isClustered, ActorSystem<?> system) {
+        return isClustered && !Membership.allHave(system, EDITIONS_ROLE);
     }
 
     private EntityAnswer available(CompletionStage<EntityAnswer> stage) {

@@ -120,6 +120,7 @@ public final class RunTraces {
         var how = switch (reason) {
             case Suspension.Sleep _ -> "sleep";
             case Suspension.Paused _ -> "pause";
+            case Suspension.ReadAgain _ -> "conflict";
             case Suspension.Next _, Suspension.AnyOf _ -> "next";
             case Suspension.Reply _ -> "ask";
             case Suspension.Each _ -> "each";

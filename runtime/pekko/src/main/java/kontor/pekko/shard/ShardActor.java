@@ -37,6 +37,7 @@ import kontor.pekko.feed.RecoveredCommits;
 import kontor.pekko.node.NodeContext;
 import kontor.pekko.peer.FrameBatches;
 import kontor.pekko.rule.Attempt;
+import kontor.pekko.rule.PekkoRunHost;
 import kontor.pekko.rule.RuleActors;
 import kontor.pekko.rule.RunTraces;
 import kontor.pekko.shard.LocalShards.LocalShard;
@@ -109,21 +110,7 @@ public final class ShardActor {
         this.node = node;
         this.self = context.getSelf();
         var settings = node.settings();
-        var limits = new ShardMachine.Settings(
-                shard, settings.shards(), settings.maxRuns(), settings.pageSize(), settings.pagesInFlight());
-        var machine = new ShardMachine(
-                limits,
-                node.model(),
-                snapshot,
-                () -> ThreadLocalRandom.current().nextDouble(),
-                node.stamps(),
-                node.guard(),
-                node.memory(),
-                settings.maxWaiting());
-        machine.startWith(node.pause().known(), node.rates());
-        if (node.isPaused()) {
-            machine.pause();
-        }
+        var machine = machineOf(node, snapshot);
         this.incarnation = new Incarnation(
                 shard,
                 settings.shards(),
@@ -154,6 +141,27 @@ public final class ShardActor {
         if (settings.clustered()) {
             node.peers().started(shard);
         }
+    }
+
+    private static ShardMachine machineOf(NodeContext node, ShardSnapshot snapshot) {
+        var settings = node.settings();
+        var limits = new ShardMachine.Settings(
+                snapshot.shard(), settings.shards(), settings.maxRuns(), settings.pageSize(), settings.pagesInFlight());
+        var machine = new ShardMachine(
+                limits,
+                node.model(),
+                snapshot,
+                () -> ThreadLocalRandom.current().nextDouble(),
+                node.stamps(),
+                node.guard(),
+                node.memory(),
+                settings.maxWaiting());
+        machine.watchVersions(() -> PekkoRunHost.hasNodeWithoutEditions(settings.clustered(), node.system()));
+        machine.startWith(node.pause().known(), node.rates());
+        if (node.isPaused()) {
+            machine.pause();
+        }
+        return machine;
     }
 
     /** Creates a shard actor that writes under an epoch. The snapshot has everything that is due before the horizon. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import kontor.sdk.Allowance;
 import kontor.sdk.Db;
@@ -64,6 +65,11 @@ public interface Run {
 
     /** Returns the run's own time, which is the same on every replay. */
     Instant now();
+
+    /** Returns the time at which the run's message was accepted, or that of its tick. */
+    default Instant messageTime() {
+        return now();
+    }
 
     /**
      * Adds a period in a zone's calendar. A node records the result, because the zone's rules may change before a replay.
@@ -160,6 +166,11 @@ public interface Run {
     /** Updates an entity if it exists and meets the condition. */
     default <E> Optional<E> tryUpdate(Noun<E> noun, String id, Where<E> where, List<Change<E>> changes) {
         throw new UnsupportedOperationException(getClass().getName() + " has no conditional writes");
+    }
+
+    /** Replaces an entity by a function of it, with no other write in between. */
+    default <E> E modify(Noun<E> noun, String id, UnaryOperator<E> change) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no transactions");
     }
 
     /** Reads an entity with its version. */

@@ -9,6 +9,8 @@ import org.jetbrains.annotations.ApiStatus;
 /** Collects the conditions and changes of one transaction, as data. */
 @ApiStatus.Internal
 public interface TransactionWrites {
+    <E> E get(Noun<E> noun, String id);
+
     <E> void require(Noun<E> noun, String id, Where<E> where);
 
     /** Returns the id of the entity. */

@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param timeout the time after which the branches that have not ended are stopped; null for none
  * @param isPartial whether a branch without a result gives null instead of an exception
  * @param completed whether the branches that have completed are compensated together with their parent
+ * @param isChosen whether the author has chosen {@code completed}; otherwise the rule's edition does
  */
-public record Branching(int atOnce, @Nullable Duration timeout, boolean isPartial, CompletedBranches completed) {
+public record Branching(
+        int atOnce, @Nullable Duration timeout, boolean isPartial, CompletedBranches completed, boolean isChosen) {
     /** The largest value of {@link #atOnce()}. */
     public static final int MOST_AT_ONCE = 1_000;
 
@@ -34,19 +36,24 @@ public record Branching(int atOnce, @Nullable Duration timeout, boolean isPartia
         }
     }
 
-    /** Creates options that keep the completed branches. */
+    /** Creates options that say what becomes of the completed branches. */
+    public Branching(int atOnce, @Nullable Duration timeout, boolean isPartial, CompletedBranches completed) {
+        this(atOnce, timeout, isPartial, completed, true);
+    }
+
+    /** Creates options that leave the completed branches to the rule's edition. */
     public Branching(int atOnce, @Nullable Duration timeout, boolean isPartial) {
-        this(atOnce, timeout, isPartial, CompletedBranches.KEEP);
+        this(atOnce, timeout, isPartial, CompletedBranches.KEEP, false);
     }
 
     /** Returns a copy that stops the branches after this time. */
     public Branching timeout(Duration limit) {
-        return new Branching(atOnce, limit, isPartial, completed);
+        return new Branching(atOnce, limit, isPartial, completed, isChosen);
     }
 
     /** Returns a copy with which a branch that fails, refuses or is late gives null. */
     public Branching partial() {
-        return new Branching(atOnce, timeout, true, completed);
+        return new Branching(atOnce, timeout, true, completed, isChosen);
     }
 
     /**
@@ -57,7 +64,7 @@ public record Branching(int atOnce, @Nullable Duration timeout, boolean isPartia
         return new Branching(atOnce, timeout, isPartial, CompletedBranches.UNDO_WITH_PARENT);
     }
 
-    /** Returns a copy with which a completed branch stays in effect when its parent fails. This is the default, without its warning. */
+    /** Returns a copy with which a completed branch stays in effect when its parent fails. This is the default of edition 1, without its warning. */
     public Branching keepCompleted() {
         return new Branching(atOnce, timeout, isPartial, CompletedBranches.KEEP);
     }

@@ -3,7 +3,7 @@ package kontor.sdk.words;
 import kontor.sdk.Lambdas.Test;
 
 /**
- * A predicate for {@code next} that says what becomes of the events that it rejects. A plain predicate drops them.
+ * A predicate for {@code next} that says what becomes of the events that it rejects. A plain predicate keeps them in edition 2, and drops them in edition 1.
  *
  * <pre>{@code
  * next($.Loan.paid, about(id), WaitFilter.keepingOthers(payment -> payment.covers(month)), days(30));

@@ -149,6 +149,11 @@ final class EntityHost implements EntityMachine.Host {
     }
 
     @Override
+    public void extend(TransactionRow.Reservation reservation) {
+        incarnation.reserved().extend(reservation);
+    }
+
+    @Override
     public void applied(TransactionRow.Reservation reservation) {
         shard.tell(new ShardCommand.Applied(reservation));
     }

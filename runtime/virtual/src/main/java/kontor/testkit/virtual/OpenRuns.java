@@ -51,7 +51,9 @@ public final class OpenRuns {
         var run = open.run();
         return new OpenRun(
                 run.following(
-                        RunRelease.of(model.release()).forcing(run.release().forced()),
+                        RunRelease.of(model.release())
+                                .forcing(run.release().forced())
+                                .with(run.release().guarantees()),
                         Objects.requireNonNull(model.rule(run.rule())).fingerprint()),
                 open.message(),
                 open.steps());

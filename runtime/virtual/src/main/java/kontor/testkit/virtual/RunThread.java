@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -109,7 +110,12 @@ final class RunThread {
 
     void begin(Runnable body) {
         var marked = CodeThreads.marked(body);
-        thread = Thread.ofVirtual().name("run " + run).start(() -> {
+        // The JVM keeps every thread that was started directly, but not those of an executor that is unreachable.
+        var executor = Executors.newThreadPerTaskExecutor(task -> {
+            thread = Thread.ofVirtual().name("run " + run).unstarted(task);
+            return thread;
+        });
+        executor.execute(() -> {
             go.acquireUninterruptibly();
             try {
                 marked.run();

@@ -46,7 +46,7 @@ final class VirtualContext {
     final Witness witness;
     final Guard guard = new Guard(new VirtualWorkers());
     final Timers timers = new Timers();
-    LogicalClock stamps = new LogicalClock();
+    LogicalClock stamps = newStamps();
 
     /** Stands in for a random number, and so outlasts crashes. */
     long nonces;
@@ -55,6 +55,9 @@ final class VirtualContext {
     private final Map<Boolean, JointLog> jointLogs = new HashMap<>();
     private Instant now;
     private Instant moment;
+
+    /** How many actions have had the present time. */
+    private long actions;
 
     VirtualContext(Model model, Store store, Outside outside, Chance chance, Witness witness, Instant now) {
         this.model = model;
@@ -78,11 +81,15 @@ final class VirtualContext {
     }
 
     void set(Instant time) {
-        now = time.isAfter(now) ? time : now;
+        if (time.isAfter(now)) {
+            now = time;
+            actions = 0;
+        }
     }
 
     /** The time at which the next thing happens. */
     Instant moment() {
+        actions += chance.blink().isZero() ? 1 : 0;
         var next = moment.plus(chance.blink());
         moment = next.isAfter(now) ? next : now;
         return moment;
@@ -91,6 +98,11 @@ final class VirtualContext {
     /** The last moment that was given out. */
     Instant lastMoment() {
         return moment.isAfter(now) ? moment : now;
+    }
+
+    /** Returns a clock whose stamps grow with each action, as those of a node do, although no virtual time passes. */
+    LogicalClock newStamps() {
+        return new LogicalClock(time -> time.plusNanos(actions));
     }
 
     // --- tasks

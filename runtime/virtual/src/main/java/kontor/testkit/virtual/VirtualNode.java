@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.CleanUp;
 import kontor.kernel.message.Ids;
-import kontor.kernel.message.LogicalClock;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.SameContent;
 import kontor.kernel.message.Wire;
@@ -157,7 +156,7 @@ public final class VirtualNode {
     private void crash(String where) {
         context.witness.crashed(where, context.now());
 
-        context.stamps = new LogicalClock();
+        context.stamps = context.newStamps();
         context.join(context.stamps.resume(context.store));
         shards.forEach(VirtualShard::die);
         context.forgetTasks();

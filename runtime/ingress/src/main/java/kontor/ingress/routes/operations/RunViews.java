@@ -229,7 +229,7 @@ final class RunViews {
                 run.attempts(),
                 run.startedAt(),
                 time(run.endedAt()),
-                time(run.timerAt()),
+                time(run.dueAt()),
                 run.row() == null ? null : EachPage.parentOf(run),
                 error(run.error(), missing),
                 filter.seesResult(run) ? run.result() : null,

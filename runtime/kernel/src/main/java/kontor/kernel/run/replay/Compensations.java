@@ -17,9 +17,9 @@ public final class Compensations {
     private final List<StepRecord> steps;
     private boolean begun;
 
-    /** Looks for the marker among the run's own steps. */
-    Compensations(List<StepRecord> steps) {
-        this.steps = steps;
+    /** Looks for the marker among the run's own steps, and among its parents' if an {@code undo} has started it. */
+    Compensations(List<StepRecord> own, List<StepRecord> ofParents) {
+        this.steps = markerIn(ofParents) == null ? own : ofParents;
         marker = markerIn(steps);
     }
 
@@ -56,6 +56,16 @@ public final class Compensations {
     boolean hasRegistrationFrom(int next) {
         return steps.stream()
                 .anyMatch(step -> step.index() >= next && StepKind.of(step).registersUndo());
+    }
+
+    /** Whether the steps before a call of {@code each}, {@code all} or {@code first} belong to the run that compensates. */
+    boolean collectsBefore(int call) {
+        return marker != null && marker.index() < call;
+    }
+
+    /** Whether the compensation is that of a parent, and starts a branch or row at this step. */
+    boolean leadsTo(int call) {
+        return isReplaying() && call != Integer.MAX_VALUE && collectsBefore(call);
     }
 
     void register(Task compensation) {

@@ -93,6 +93,11 @@ public final class EachLevels {
         return !levels.isEmpty() && levels.getLast().branch();
     }
 
+    /** Returns the parent's step that has started this branch or row; null unless the run has reached its own steps. */
+    public @Nullable StepRecord ownCall() {
+        return levels.isEmpty() || !isOwn() || prefix().isEmpty() ? null : prefix().getLast();
+    }
+
     /** When the outermost parent began. */
     Instant startedAt() {
         if (!levels.isEmpty()) {

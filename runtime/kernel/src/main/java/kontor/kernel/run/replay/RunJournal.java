@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -66,6 +67,10 @@ public final class RunJournal {
     private final Map<Integer, StepRecord> recorded = new HashMap<>();
     private final List<StepRecord> unrecordedSteps = new ArrayList<>();
     private final List<Outgoing> sends = new ArrayList<>();
+
+    /** The steps since the last effect, without their values. */
+    private final TreeMap<Integer, StepRecord> reads = new TreeMap<>();
+
     private final StepMatch match;
     private final LostSecrets lostSecrets;
     private final KeptSecrets secrets;
@@ -89,7 +94,11 @@ public final class RunJournal {
     private @Nullable StepRecord lastOpened;
     private boolean observed;
     private boolean hasObservedNew;
-    private boolean isCollecting;
+    private @Nullable String collectingFor;
+    private int lastEffect = -1;
+    private int effectBeforeCurrent = -1;
+    private int lastDiscardedCall = -1;
+    private int records;
     private long unrecordedBytes;
     private int next;
     private int skipped;
@@ -113,7 +122,7 @@ public final class RunJournal {
         this.lostSecrets = new LostSecrets(rule, code.analysis(), host);
         this.windDown = new WindDown(ticket, host);
         this.levels = levels;
-        this.compensations = new Compensations(ticket.steps());
+        this.compensations = new Compensations(ticket.steps(), levels.prefix());
         this.retried = RetriedSaga.of(ticket, rule, code);
         this.personal = new PersonalSteps(ticket, levels, host);
         this.secrets = new KeptSecrets(host, levels, personal, lostSecrets);
@@ -121,6 +130,8 @@ public final class RunJournal {
         for (var step : ticket.steps()) {
             if (!StepKind.DISCARDED.is(step)) {
                 recorded.put(step.index(), step);
+            } else if (StepKind.ofDiscarded(step).callsOutside()) {
+                lastDiscardedCall = step.index();
             }
         }
         beginAt(0);
@@ -195,6 +206,7 @@ public final class RunJournal {
     /** Enters the row of the {@code each} at the next step, and returns the row's id. */
     public String enterRow() {
         var id = levels.enter();
+        lastEffect = next;
         beginAt(next + 1);
         return id;
     }
@@ -230,15 +242,22 @@ public final class RunJournal {
             JsonNode request,
             Consumer<StepRecord> check,
             Predicate<StepRecord> hasArguments) {
-        if (isCollecting) {
+        if (isCollecting()) {
             throw insideTransaction((kind + " " + target.split("/", 2)[0]).strip());
         }
         // A run that is cancelled during a step must still register the compensation of that step.
         advance(kind != StepKind.UNDO);
+        effectBeforeCurrent = lastEffect;
+        lastEffect = kind.mayBeTakenAgain() ? lastEffect : index;
         this.kind = kind;
         this.target = target;
         this.request = request;
         this.hash = kind.hash(target, request);
+        reads.headMap(effectBeforeCurrent, true).clear();
+        if (kind.mayBeTakenAgain()) {
+            reads.put(
+                    index, StepRecord.open(index, kind.word(), target, "", NullNode.getInstance(), run.startedAt(), 1));
+        }
         var before = replay(index, kind, target, request, check);
         repeatedCall = null;
         // Like an id, a token is drawn again for a batch's shorter list. An earlier one may be that of another message.
@@ -279,6 +298,8 @@ public final class RunJournal {
                 done.endedAt(),
                 done.attempts());
         add(copy);
+        // Another attempt would copy a read again.
+        lastEffect = index;
         observed = true;
         return copy;
     }
@@ -350,25 +371,74 @@ public final class RunJournal {
         host.checkpoint(new Progress(List.copyOf(unrecordedSteps), List.copyOf(sends)));
     }
 
-    /** Executes the lambda of a transaction, in which no step may begin. */
-    public void collect(Runnable lambda) {
-        if (isCollecting) {
-            throw insideTransaction(StepKind.TRANSACTION.word());
+    /** Executes the lambda of the method of {@code db} with this name, in which no step may begin. */
+    public void collect(String method, Runnable lambda) {
+        if (isCollecting()) {
+            throw insideTransaction(method);
         }
-        isCollecting = true;
+        collectingFor = method;
         try {
             lambda.run();
         } finally {
-            isCollecting = false;
+            collectingFor = null;
         }
     }
 
-    private static KontorException insideTransaction(String step) {
+    /** Takes a step on behalf of such a lambda. */
+    public <T> T whileCollecting(Supplier<T> step) {
+        var method = collectingFor;
+        collectingFor = null;
+        try {
+            return step.get();
+        } finally {
+            collectingFor = method;
+        }
+    }
+
+    boolean isCollecting() {
+        return collectingFor != null;
+    }
+
+    private KontorException insideTransaction(String step) {
         return new KontorException(
                 Code.WORD_IN_TRANSACTION,
-                "the operation '" + step
-                        + "' was used inside the lambda of db.atomically(...), which only collects changes;"
-                        + " nothing was changed. Write through tx, read before the transaction, and send after it");
+                "the operation '" + step + "' was used inside the lambda of db." + collectingFor
+                        + "(...), which only collects changes; nothing was changed. "
+                        + (StepKind.TRANSACTION.word().equals(collectingFor)
+                                ? "Read and write through tx"
+                                : "Read before the call")
+                        + ", and send after it");
+    }
+
+    /** Whether a step can be put before the next one. A call that is made again must keep its key, and a batch its earlier values. */
+    boolean mayInsertStep() {
+        return next > lastDiscardedCall && earlier == null && !compensations.isReplaying();
+    }
+
+    /** Whether the run has only read between a step and the current one. */
+    public boolean hasOnlyReadSince(int step) {
+        return step > effectBeforeCurrent;
+    }
+
+    /**
+     * Discards the reads that have led to the current step, and lets the run begin another attempt. Never returns.
+     *
+     * @param note is stored with the first of them
+     */
+    public IllegalStateException readAgain(JsonNode note) {
+        var at = host.clock();
+        int from = effectBeforeCurrent + 1;
+        unrecordedSteps.removeIf(step -> step.index() >= from);
+        reads.tailMap(from)
+                .forEach((place, read) -> unrecordedSteps.add(
+                        StepKind.discarded(read, reads.ceilingKey(from).equals(place) ? note : Json.object(), at)));
+        suspend(new Suspension.ReadAgain());
+        return new IllegalStateException("a suspended run continued");
+    }
+
+    /** Counts the records that have ended the run's open transaction, if it had one. */
+    public int records() {
+        return records;
     }
 
     /** Passes the steps of a kind that the shard has recorded after the current one, and returns them. */
@@ -683,6 +753,7 @@ public final class RunJournal {
     }
 
     public void flush() {
+        records++;
         host.record(take());
     }
 
@@ -724,6 +795,7 @@ public final class RunJournal {
             lostSecrets.ifAtLeast(SecretUse.TESTED).ifPresent(this::finish);
         }
         next = compensations.begin();
+        lastEffect = next - 1;
         skipped = next;
         chance += CHANCES / 2;
         var starts = new ArrayList<Integer>();
@@ -732,6 +804,9 @@ public final class RunJournal {
             return Json.of(null);
         };
         var end = all.ended(false, host.provisions().secrets());
+        if (end instanceof End.Returned && !levels.isOwn() && compensations.collectsBefore(levels.nextEach())) {
+            diverge("its compensation ends before step " + levels.nextEach() + ", which started this run");
+        }
         if (end instanceof End.Returned) {
             unrecordedSteps.add(Undo.done(compensations.marker(), starts, next, host.clock(), run));
             finish(new End.Undone(Undo.error(compensations.marker())));
@@ -761,7 +836,10 @@ public final class RunJournal {
      * compensations. Never returns.
      */
     public void end(End end) {
-        if (end instanceof End.Returned && levels.isBranch() && !levels.isOwn()) {
+        if (end instanceof End.Returned
+                && levels.isBranch()
+                && !levels.isOwn()
+                && !compensations.leadsTo(levels.nextEach())) {
             diverge("it ends before step " + levels.nextEach() + ", which started this branch");
         }
         if (compensations.isReplaying()) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import kontor.kernel.Names;
 import kontor.kernel.builtin.KeyMade;
@@ -47,6 +48,7 @@ import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Task;
+import kontor.sdk.Rule.Guarantee;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +76,8 @@ public final class Steps {
     private final ChainDepth chain;
     private @Nullable String decidedBy;
     private boolean hasOwnDecision;
-    private Instant now;
+    private final RunTime time;
+    private Consumer<StepKind> beforeRead = _ -> {};
     private final CallerFiles callerFiles;
     private @Nullable TraceContext trace;
 
@@ -88,10 +91,10 @@ public final class Steps {
         this.calls = new CallAttempts(ticket, host, journal);
         this.data = new ReadData(code, rule, journal, isOldRelease(), ticket.run(), host.precedent());
         this.arguments = new ArgumentCheck(code, rule, journal);
-        this.now = levels.startedAt();
+        this.time = new RunTime(ticket, host, levels, journal);
         this.chain = new ChainDepth(ticket.message().depth());
         if (chain.sends() > 0 && rule.flow().hasGates()) {
-            chain.admitted(rule.flow(), Duration.between(now, journal.nextStartedAt()));
+            chain.admitted(rule.flow(), Duration.between(now(), journal.nextStartedAt()));
         }
         this.decidedBy = message().cause() instanceof Cause cause ? cause.decidedBy() : null;
         this.callerFiles =
@@ -183,8 +186,43 @@ public final class Steps {
         return journal.personal();
     }
 
+    /** Returns the run's time without taking a step. */
     public Instant now() {
-        return now;
+        return time.now();
+    }
+
+    /** Returns the time that the rule's code sees, which may take a step. */
+    public Instant present() {
+        if (time.needsStep()) {
+            takeClock(RunTime.PRESENT, time::present);
+        }
+        return now();
+    }
+
+    public Instant messageTime() {
+        return time.start();
+    }
+
+    /** Whether the run has begun with a guarantee. */
+    public boolean has(Guarantee guarantee) {
+        return ticket.run().has(guarantee);
+    }
+
+    /** Whether a branch of the running code may register a compensation. */
+    public boolean mayUndoInBranch() {
+        return code.mayUndo(rule) && code.analysis().mayUndoInBranch(rule.name());
+    }
+
+    /** Sets the action that precedes each read that is not replayed. */
+    public void beforeEachRead(Consumer<StepKind> action) {
+        beforeRead = action;
+    }
+
+    /** Enters the row or branch of the next step, and returns its id. */
+    public String enterChild() {
+        time.waited();
+        seen.beginChild();
+        return journal.enterRow();
     }
 
     /** Returns a new id: a function of the run and of how many ids it has generated. */
@@ -244,7 +282,15 @@ public final class Steps {
 
     /** A step that only reads. */
     public Outcome read(StepKind kind, String target, JsonNode request, IntFunction<Outcome> action) {
-        return observe(kind, target, request, false, (step, _) -> action.apply(step));
+        return observe(kind, target, request, false, (step, _) -> {
+            beforeRead.accept(kind);
+            return action.apply(step);
+        });
+    }
+
+    /** A step that commits together with its record, and with that of the reads before it. */
+    public Outcome commit(StepKind kind, String target, JsonNode request, Action action) {
+        return observe(kind, target, request, false, action);
     }
 
     /** A step with an effect: everything observed before is recorded first. */
@@ -291,6 +337,7 @@ public final class Steps {
     /** A command and its answer. */
     public Outcome ask(StepKind kind, String target, JsonNode request, Consumer<Integer> action) {
         var before = journal.begin(kind, target, request);
+        time.waited();
         if (before != null && before.outcome() != null) {
             return before.outcome();
         }
@@ -320,7 +367,7 @@ public final class Steps {
 
     /** The end of a duration that counts from the next step, however long the run took to get there. */
     public Deadline deadline(Duration duration) {
-        return new Deadline(now.plus(duration), journal.nextStartedAt().plus(duration));
+        return new Deadline(now().plus(duration), journal.nextStartedAt().plus(duration));
     }
 
     /**
@@ -329,15 +376,18 @@ public final class Steps {
      */
     public void readClock() {
         if (!journal.continuesOtherThan(StepKind.CLOCK)) {
-            now = Instant.parse(Values.done(
-                            read(StepKind.CLOCK, "", Json.object(), _ -> new Done(Json.of(host.clock()))))
-                    .asText());
+            takeClock("", host::clock);
         }
+    }
+
+    private void takeClock(String target, Supplier<Instant> clock) {
+        var shown = read(StepKind.CLOCK, target, Json.object(), _ -> new Done(Json.of(clock.get())));
+        time.set(Instant.parse(Values.done(shown).asText()));
     }
 
     public void sleep(Deadline until) {
         var request = Json.object().put("until", until.asked().toString());
-        if (until.asked().isAfter(now)) {
+        if (until.asked().isAfter(now())) {
             suspend(StepKind.SLEEP, "", request, _ -> new Suspension.Sleep(until.due()));
         } else if (journal.begin(StepKind.SLEEP, "", request) == null) {
             journal.addDone(Json.of(null));
@@ -367,10 +417,6 @@ public final class Steps {
 
     /** Visits the rows, and returns their summary. */
     public JsonNode each(NounModel noun, Filter filter, RowBody body) {
-        if (journal.compensations().isCompensating()) {
-            throw new KontorException(
-                    Code.NOT_ALLOWED_IN_UNDO, "each(...) is not allowed inside undo(...); send a message instead");
-        }
         if (levels.isNext(journal.next())) {
             journal.requireEach(noun.name(), Filters.json(filter));
             row(noun, filter, body);
@@ -389,12 +435,12 @@ public final class Steps {
         var before = journal.begin(kind, target, request);
         if (before != null && before.outcome() != null) {
             var ended = before.endedAt() == null
-                    ? now
+                    ? now()
                     : host.precedent().continued(runId(), before.index(), before.endedAt());
             if (before.outcome() instanceof Done(var result)) {
-                chain.waited(kind, request, result, now, ended);
+                chain.waited(kind, request, result, now(), ended);
             }
-            now = ended.isBefore(now) ? now : ended;
+            time.woke(kind, ended);
             return Values.done(before.outcome());
         }
         var reason = suspension.apply(journal.index());
@@ -407,7 +453,7 @@ public final class Steps {
 
     // The parent's steps have been replayed up to here; the rest of this run is its own row.
     private void row(NounModel noun, Filter filter, RowBody body) {
-        var id = journal.enterRow();
+        var id = enterChild();
         var row = readRow(noun, filter, id);
         end(false, () -> {
             if (!row.isNull()) {
@@ -451,7 +497,7 @@ public final class Steps {
             journal.addDone(Json.of(null));
             journal.flush();
         }
-        if (levels.isOwn()) {
+        if (levels.isOwn() || compensations.collectsBefore(levels.nextEach())) {
             compensations.register(compensation);
             journal.compensateIfStalled();
         }

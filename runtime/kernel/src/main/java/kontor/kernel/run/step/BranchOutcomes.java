@@ -9,12 +9,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import kontor.kernel.Limits;
 import kontor.kernel.Names;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
+import kontor.kernel.run.BranchPlan;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.Branches.Stop;
 import kontor.kernel.run.Refusals;
@@ -93,6 +95,14 @@ final class BranchOutcomes {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Returns the items whose branches may have been under way when the step ended. */
+    List<Integer> stopped(BranchPlan plan) {
+        return IntStream.range(0, Math.min(plan.count(), ended.size() + plan.atOnce()))
+                .filter(item -> !ended.containsKey(item))
+                .boxed()
+                .toList();
     }
 
     private List<Ended> failures() {

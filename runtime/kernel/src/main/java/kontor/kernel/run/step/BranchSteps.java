@@ -10,6 +10,7 @@ import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.SecretParts;
 import kontor.kernel.model.Sizes;
+import kontor.kernel.model.VerbModel;
 import kontor.kernel.run.BranchPlan;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.RunHost;
@@ -21,6 +22,7 @@ import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.replay.RunJournal;
 import kontor.kernel.run.replay.Steps;
 import kontor.sdk.KontorException;
+import kontor.sdk.Rule.Guarantee;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +46,7 @@ public final class BranchSteps {
     }
 
     public <T, R extends @Nullable Object> List<@Nullable R> all(BranchCall<T, R> call) {
-        JointUndoSteps.register(call.options().completed(), steps);
+        JointUndoSteps.register(call.options(), steps);
         var form = form(call);
         var outcomes = outcomes(call);
         if (!call.options().isPartial()) {
@@ -59,7 +61,7 @@ public final class BranchSteps {
         if (call.items().isEmpty() && !call.options().isPartial()) {
             throw invalid("first(...) was given no items, so it can have no result; test the list with isEmpty()");
         }
-        JointUndoSteps.register(call.options().completed(), steps);
+        JointUndoSteps.register(call.options(), steps);
         var form = form(call);
         var outcomes = outcomes(call);
         if (!call.options().isPartial()) {
@@ -72,6 +74,7 @@ public final class BranchSteps {
         if (result == null) {
             return null;
         }
+        steps.seen().takeFrom(result, name -> steps.code().verb(name) instanceof VerbModel verb ? verb.name() : name);
         var value = result.path(Branches.VALUE);
         steps.arguments().see(type);
         if (result.has(SecretResults.MARK) || SecretParts.occurIn(type)) {
@@ -110,18 +113,18 @@ public final class BranchSteps {
         if (steps.levels().isNext(journal.next())) {
             branch(call);
         }
+        int step = journal.next();
         var summary = await(call);
         var outcomes = new BranchOutcomes(call, summary, answers, host, steps);
+        if (summary.has(Branches.STOPPED) && steps.has(Guarantee.AWAIT_STOPPED_BRANCHES)) {
+            JointUndoSteps.awaitStopped(
+                    step, outcomes.stopped(BranchPlan.of(Objects.requireNonNull(journal.recordedAt(step)))), steps);
+        }
         outcomes.requireComplete();
         return outcomes;
     }
 
     private void requireAllowed(BranchCall<?, ?> call) {
-        if (journal.compensations().isCompensating()) {
-            throw new KontorException(
-                    Code.NOT_ALLOWED_IN_UNDO,
-                    call.title() + " is not allowed inside undo(...); use a loop, or send a message");
-        }
         if (call.items().size() > Limits.BRANCHES) {
             throw invalid(call.title() + " was given " + call.items().size() + " items; at most " + Limits.BRANCHES
                     + " are taken. Give each branch several, or use each(...)");
@@ -178,7 +181,7 @@ public final class BranchSteps {
         var step = Objects.requireNonNull(journal.recordedAt(journal.next()));
         var form = form(call);
         var parent = steps.runId();
-        int item = Integer.parseInt(journal.enterRow());
+        int item = Integer.parseInt(steps.enterChild());
         if (!call.kind().is(step) || item >= call.items().size() || !hasItem(call, step, item)) {
             journal.diverge("step " + step.index() + " was " + step.kind() + "(...) with another item " + item);
         }
@@ -192,6 +195,10 @@ public final class BranchSteps {
             ObjectNode result = Json.object().set(Branches.VALUE, SecretParts.without(call.type(), value));
             if (journal.secrets().keep(new Place(parent, steps.runId()), call.type(), value)) {
                 result.put(SecretResults.MARK, steps.runId());
+            }
+            // A parent on an older node would give such a message to its next wait, which no later replay could follow.
+            if (!host.hasNodeWithoutEditions()) {
+                steps.seen().addTo(result);
             }
             return steps.withDecider(steps.personal().withQuotations(result));
         });

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityCommand.FieldChange;
 import kontor.kernel.entity.TransactionPart;
 import kontor.kernel.entity.TransactionPart.Kind;
@@ -35,6 +36,24 @@ final class EntityParts {
 
     String id() {
         return id;
+    }
+
+    EntityKey key() {
+        return new EntityKey(noun, id);
+    }
+
+    /** Returns its changes as one command, without its conditions. */
+    EntityCommand.Sequence changes() {
+        return new EntityCommand.Sequence(parts.stream()
+                .filter(part -> part.kind() != Kind.REQUIRE)
+                .map(TransactionPart::command)
+                .toList());
+    }
+
+    /** Whether the author's condition decides about its changes. */
+    boolean isConditional() {
+        return parts.stream()
+                .anyMatch(part -> part.kind() == Kind.REQUIRE && !part.value().isEmpty());
     }
 
     List<TransactionPart> parts() {

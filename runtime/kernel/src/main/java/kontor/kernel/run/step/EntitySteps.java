@@ -52,8 +52,10 @@ public final class EntitySteps {
     private final RuleModel rule;
     private final RunHost host;
     private final Steps steps;
+    private final ReservedReads reserved;
 
-    public EntitySteps(Ticket ticket, RuleModel rule, RunHost host, Steps steps) {
+    public EntitySteps(Ticket ticket, RuleModel rule, RunHost host, Steps steps, ReservedReads reserved) {
+        this.reserved = reserved;
         this.ticket = ticket;
         this.rule = rule;
         this.host = host;
@@ -71,16 +73,6 @@ public final class EntitySteps {
 
     // --- writing
 
-    public JsonNode create(NounModel noun, JsonNode entity) {
-        var state = state(noun, entity);
-        return Values.done(step(StepKind.CREATE, noun, idOf(state), state, new EntityCommand.Create(state)));
-    }
-
-    public JsonNode put(NounModel noun, JsonNode entity) {
-        var state = state(noun, entity);
-        return Values.done(step(StepKind.UPSERT, noun, idOf(state), state, new EntityCommand.Put(state)));
-    }
-
     /** Returns an entity in normal form, with an id. */
     ObjectNode state(NounModel noun, JsonNode entity) {
         var given = ((ObjectNode) entity).deepCopy();
@@ -92,16 +84,6 @@ public final class EntitySteps {
             throw Refusal.misfit(Code.VALUE_MISFIT, noun.name(), fit.problems());
         }
         return (ObjectNode) fit.value();
-    }
-
-    private static String idOf(ObjectNode state) {
-        return state.get("id").asText();
-    }
-
-    public JsonNode update(NounModel noun, String id, List<? extends Change<?>> changes, boolean create) {
-        var request = json(changes);
-        var command = new EntityCommand.Update(FieldChange.in(request), create);
-        return Values.done(step(create ? StepKind.UPSERT : StepKind.UPDATE, noun, id, request, command));
     }
 
     static JsonNode json(List<? extends Change<?>> changes) {
@@ -148,10 +130,6 @@ public final class EntitySteps {
         }
     }
 
-    public void delete(NounModel noun, String id) {
-        Values.done(step(StepKind.DELETE, noun, id, Json.of(null), new EntityCommand.Delete()));
-    }
-
     public Outcome forget(NounModel noun, String id) {
         return steps.effect(
                 StepKind.FORGET,
@@ -182,9 +160,9 @@ public final class EntitySteps {
         };
     }
 
-    private Outcome step(StepKind kind, NounModel noun, String id, JsonNode request, EntityCommand command) {
-        return steps.effect(
-                kind, noun.name() + "/" + id, request, (step, hash) -> outcome(ask(noun, id, command, step, hash)));
+    /** Carries out the command of a step that has begun. */
+    Outcome write(EntityKey entity, EntityCommand command, int step, String hash) {
+        return outcome(ask(entity.noun(), entity.id(), command, step, hash));
     }
 
     private EntityAnswer ask(NounModel noun, String id, EntityCommand command, int step, String hash) {
@@ -270,7 +248,7 @@ public final class EntitySteps {
 
     private JsonNode readExisting(StepKind kind, NounModel noun, String id, Function<EntityState, JsonNode> answer) {
         return Values.done(steps.read(kind, noun.name() + "/" + id, Json.of(null), _ -> {
-            var state = steps.current(noun, id);
+            var state = kind == StepKind.CREATED_AT ? steps.current(noun, id) : reserved.current(noun, id);
             return state.exists()
                     ? new Done(answer.apply(state))
                     : new Refused(
@@ -281,7 +259,7 @@ public final class EntitySteps {
 
     public JsonNode find(NounModel noun, String id) {
         return Values.done(steps.read(StepKind.FIND, noun.name() + "/" + id, Json.of(null), _ -> {
-            var state = steps.current(noun, id);
+            var state = reserved.current(noun, id);
             return new Done(state.exists() ? Json.of(state.state()) : NullNode.getInstance());
         }));
     }

@@ -1,24 +1,50 @@
 package kontor.kernel.run.step;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.JointUndo;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.replay.Steps;
 import kontor.sdk.KontorException;
+import kontor.sdk.Rule.Guarantee;
 import kontor.sdk.spi.Code;
+import kontor.sdk.words.Branching;
 import kontor.sdk.words.CompletedBranches;
 
 /** The parent's steps for branches and rows that are compensated together with it. They count as one {@code undo} before their call. */
 public final class JointUndoSteps {
     private JointUndoSteps() {}
 
+    /** The same for branches, which the rule's guarantees decide about if the author has not. */
+    static void register(Branching options, Steps steps) {
+        boolean isJoint =
+                !options.isChosen() && steps.has(Guarantee.UNDO_BRANCHES) && takes(StepKind.UNDO_BRANCHES, steps);
+        register(isJoint ? CompletedBranches.UNDO_WITH_PARENT : options.completed(), steps);
+    }
+
+    /** Waits until the branches that a step has stopped have ended, and with that their compensations. */
+    static void awaitStopped(int step, List<Integer> items, Steps steps) {
+        var journal = steps.journal();
+        if (!items.isEmpty() && !journal.compensations().isCompensating() && takes(StepKind.BRANCHES_UNDONE, steps)) {
+            compensate(JointUndo.ofStopped(step, items), steps);
+        }
+    }
+
+    /** Whether the next step is one that only branches with compensations need. The record goes first, because a release may add or remove these. */
+    private static boolean takes(StepKind kind, Steps steps) {
+        return steps.journal().recordedAt(steps.journal().next()) instanceof StepRecord recorded
+                ? kind.is(recorded)
+                : steps.mayUndoInBranch();
+    }
+
     /** Registers the compensation of the child runs that the next step starts, if the author has chosen that. */
     public static void register(CompletedBranches completed, Steps steps) {
         var journal = steps.journal();
-        // Inside an undo, the next step is refused under its own name.
+        // Inside an undo, they can have no compensations.
         if (completed == CompletedBranches.UNDO_WITH_PARENT
                 && !journal.compensations().isCompensating()) {
             journal.compensations().placeCarried();
@@ -66,7 +92,7 @@ public final class JointUndoSteps {
         }
     }
 
-    private static String named(JsonNode summary) {
+    static String named(JsonNode summary) {
         var runs = summary.path("failures")
                 .valueStream()
                 .filter(one -> !one.path("run").asText().isEmpty())

@@ -4,14 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.model.AmountCurrency;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
@@ -40,6 +45,8 @@ public final class QuerySteps {
     static final int MAX_GROUPS = 10_000;
     /** The maximum number of entities that {@code search} returns. */
     static final int MAX_FOUND = 1_000;
+
+    private static final int MAX_CURRENCIES = 200;
 
     private final RunHost host;
     private final Steps steps;
@@ -114,6 +121,10 @@ public final class QuerySteps {
         var noun = steps.newest(own);
         var filter = FilterTranslation.of(own, noun, where);
         var aggregation = new Aggregation(asked.function(), fieldIn(noun, asked.field()), fieldIn(noun, asked.by()));
+        var mixed = mixedCurrencies(noun, filter, aggregation);
+        if (mixed != null) {
+            return mixed;
+        }
         var figures = StoreRefusal.await(host, host.store().aggregate(noun.name(), filter, aggregation, limit));
         if (figures.size() > MAX_GROUPS) {
             return new Refused(
@@ -126,6 +137,63 @@ public final class QuerySteps {
                 .put("group", figure.group())
                 .set("value", Json.of(figure.value() == null ? null : plain(figure.value()))));
         return new Done(rows);
+    }
+
+    private @Nullable Refused mixedCurrencies(NounModel noun, Filter filter, Aggregation aggregation) {
+        var amount = aggregation.field();
+        if (amount == null) {
+            return null;
+        }
+        var currency = new AmountCurrency(noun, amount);
+        if (!currency.isCertain() || currency.fields().contains(aggregation.by())) {
+            return null;
+        }
+        var field = currency.fields().getFirst();
+        var groups = StoreRefusal.await(
+                host,
+                host.store()
+                        .aggregate(
+                                noun.name(),
+                                filter,
+                                new Aggregation(aggregation.function(), amount, field),
+                                MAX_CURRENCIES));
+        var names = groups.stream()
+                .filter(group -> group.value() != null)
+                .flatMap(group -> Stream.ofNullable(currency.in(_ -> Json.of(group.group()))))
+                .map(name -> name.toUpperCase(Locale.ROOT))
+                .distinct()
+                .sorted()
+                .toList();
+        return names.size() < 2
+                        || (aggregation.by() != null
+                                && isEachInOneCurrency(noun, filter, aggregation, currency, groups))
+                ? null
+                : new Refused(
+                        Code.MIXED_CURRENCIES,
+                        noun.name() + "." + amount + " is in " + String.join(" and ", names)
+                                + " among these rows, and cannot be combined; name one " + field
+                                + " in the condition, or use db.sumBy with that field");
+    }
+
+    private boolean isEachInOneCurrency(
+            NounModel noun, Filter filter, Aggregation aggregation, AmountCurrency currency, List<Figure> currencies) {
+        var byGroup = new HashMap<@Nullable String, String>();
+        for (var one : currencies) {
+            var name = currency.in(_ -> Json.of(one.group()));
+            var only = Filters.parse(Json.object().put(currency.fields().getFirst(), one.group()), noun);
+            var figures = StoreRefusal.await(
+                    host,
+                    host.store()
+                            .aggregate(noun.name(), new Filter.All(List.of(filter, only)), aggregation, MAX_GROUPS));
+            for (var figure : figures) {
+                if (name != null
+                        && figure.value() != null
+                        && !name.equalsIgnoreCase(byGroup.computeIfAbsent(figure.group(), _ -> name))) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     // The form that a replay reads from the record: 1E+3 would come back as 1000.
@@ -143,7 +211,8 @@ public final class QuerySteps {
 
     // --- semantic search
 
-    public <E> List<Found<E>> search(NounModel noun, Class<E> type, Embedding embedding, Where<E> where, int limit) {
+    public <E> List<Found<E>> search(
+            NounModel noun, Function<JsonNode, E> entity, Embedding embedding, Where<E> where, int limit) {
         if (limit < 1 || limit > MAX_FOUND) {
             throw new KontorException(
                     Code.VALUE_MISFIT, "a search for " + limit + " " + noun.name() + "; expected 1 to " + MAX_FOUND);
@@ -166,9 +235,8 @@ public final class QuerySteps {
                                         FilterTranslation.of(noun, steps.newest(noun), filter),
                                         limit)))));
         var found = new ArrayList<Found<E>>();
-        rows.forEach(row -> found.add(new Found<>(
-                Values.row(steps.entity(noun, row.get("state")), type),
-                row.get("score").asDouble())));
+        rows.forEach(row -> found.add(
+                new Found<>(entity.apply(row.get("state")), row.get("score").asDouble())));
         return found;
     }
 

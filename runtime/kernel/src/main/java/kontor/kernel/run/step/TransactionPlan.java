@@ -1,18 +1,28 @@
 package kontor.kernel.run.step;
 
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import kontor.kernel.Limits;
+import kontor.kernel.entity.Decision;
+import kontor.kernel.entity.Entities;
+import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
 import kontor.kernel.entity.TransactionPart;
 import kontor.kernel.entity.TransactionPart.Kind;
 import kontor.kernel.message.Admission;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.run.replay.Steps;
+import kontor.kernel.run.replay.Values;
 import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -27,12 +37,20 @@ final class TransactionPlan implements TransactionWrites {
     private final EntitySteps entities;
     private final List<TransactionPart> parts = new ArrayList<>();
     private final Map<String, EntityParts> byEntity = new LinkedHashMap<>();
+    private final Steps steps;
+    private final ReadValues reads;
+
+    /** The stored states that the lambda has read; JSON null for an entity that does not exist. */
+    private final Map<EntityKey, JsonNode> read = new LinkedHashMap<>();
+
     private boolean isClosed;
 
     /** A mistake that the lambda may have caught. Committing the rest would be half a transaction. */
     private @Nullable RuntimeException mistake;
 
-    TransactionPlan(EntitySteps entities) {
+    TransactionPlan(EntitySteps entities, Steps steps, ReadValues reads) {
+        this.steps = steps;
+        this.reads = reads;
         this.entities = entities;
     }
 
@@ -51,6 +69,58 @@ final class TransactionPlan implements TransactionWrites {
 
     Collection<EntityParts> entities() {
         return byEntity.values();
+    }
+
+    @Nullable
+    EntityParts partsOf(EntityKey entity) {
+        return byEntity.get(entity.target());
+    }
+
+    Set<EntityKey> read() {
+        return read.keySet();
+    }
+
+    /** Returns what the run expects of one of its entities; null if it expects nothing. */
+    EntityCommand.@Nullable Expect expectationOf(EntityParts one) {
+        if (read.containsKey(one.key())) {
+            return reads.whole(one.key());
+        }
+        return one.isConditional() ? null : reads.of(one.key(), one.changes());
+    }
+
+    /** The read is a step of its own, which precedes that of the transaction. */
+    @Override
+    public <E> E get(Noun<E> noun, String id) {
+        var found = new ArrayList<E>();
+        add(noun, model -> {
+            found.add(Values.row(withChanges(partsOf(model, id)), noun.type()));
+            return new TransactionPart(Kind.REQUIRE, model.name(), id, Json.object());
+        });
+        return found.getFirst();
+    }
+
+    private JsonNode withChanges(EntityParts one) {
+        var stored = read.computeIfAbsent(one.key(), this::readStored);
+        var state = stored instanceof ObjectNode row
+                ? new EntityState(1, steps.now(), steps.now(), false, row, "")
+                : EntityState.NONE;
+        var commands = new ArrayList<>(one.changes().commands());
+        commands.add(new EntityCommand.Require(Json.object()));
+        var asked = new Entities.Asked(new StepKey(steps.runId(), 0, ""), null, steps.now());
+        return switch (Entities.decide(one.noun(), one.id(), state, new EntityCommand.Sequence(commands), asked)) {
+            case Decision.Happens happens -> Json.of(happens.after().state());
+            case Decision.Unchanged same -> same.state();
+            case Decision.Refused refused ->
+                throw TransactionRefusals.thrown(
+                        TransactionRefusals.by(one.noun(), one.id(), refused.code(), refused.detail()), List.of(one));
+        };
+    }
+
+    private JsonNode readStored(EntityKey entity) {
+        var found = steps.journal().whileCollecting(() -> entities.find(entity.noun(), entity.id()));
+        var state = found.isNull() ? found : steps.entity(entity.noun(), found);
+        reads.read(entity, state instanceof ObjectNode row ? row : null);
+        return state;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package kontor.kernel.run.step;
 
+
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -9,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kontor.kernel.entity.CommittedEntity;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.StepKey;
@@ -29,6 +32,7 @@ import kontor.kernel.run.TransactionMove;
 import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.replay.Values;
 import kontor.sdk.Db;
+import kontor.sdk.spi.Code;
 import kontor.sdk.spi.TransactionWrites;
 import org.jspecify.annotations.Nullable;
 
@@ -36,11 +40,17 @@ import org.jspecify.annotations.Nullable;
  * {@code db.atomically} as a step. The run prepares the entities, and its shard decides by recording the step's outcome. An attempt that
  * ends before that has changed nothing. docs/internals/transactions.md describes the protocol.
  */
-public final class TransactionSteps {
+final class TransactionSteps {
     private final Ticket ticket;
     private final RunHost host;
     private final Steps steps;
     private final EntitySteps entities;
+    private final ReadValues reads;
+    private final ReservedReads reserved;
+    private final Conflicts conflicts;
+
+    /** Whether the step is a single write, whose refusals have no word of a transaction. */
+    private boolean isAlone;
 
     /** The events of the transaction once all its entities are reserved. */
     private @Nullable List<EntityVersion> prepared;
@@ -49,8 +59,10 @@ public final class TransactionSteps {
      * An entity of the transaction.
      *
      * @param noun the noun of the running code
+     * @param expected what the run expects of it
      */
-    private record Participant(NounModel noun, EntityCommand command, EntityRequest request) {
+    private record Participant(
+            NounModel noun, EntityCommand command, EntityRequest request, EntityCommand.@Nullable Expect expected) {
         /** All releases agree on this order, so transactions that wait for entities in it cannot deadlock. */
         static final Comparator<Participant> ORDER = Comparator.<Participant, String>comparing(
                         one -> one.request.noun().firstName())
@@ -59,9 +71,23 @@ public final class TransactionSteps {
         String id() {
             return request.id();
         }
+
+        EntityKey key() {
+            return new EntityKey(noun, id());
+        }
     }
 
-    public TransactionSteps(Ticket ticket, RunHost host, Steps steps, EntitySteps entities) {
+    TransactionSteps(
+            Ticket ticket,
+            RunHost host,
+            Steps steps,
+            EntitySteps entities,
+            ReadValues reads,
+            ReservedReads reserved,
+            Conflicts conflicts) {
+        this.reads = reads;
+        this.reserved = reserved;
+        this.conflicts = conflicts;
         this.ticket = ticket;
         this.host = host;
         this.steps = steps;
@@ -69,48 +95,106 @@ public final class TransactionSteps {
     }
 
     /** Takes the step, once. */
-    public Db.Committed atomically(Consumer<TransactionWrites> body) {
-        var plan = new TransactionPlan(entities);
-        try {
-            steps.journal().collect(() -> body.accept(plan));
-        } finally {
-            plan.close();
-        }
-        var outcome = steps.effect(StepKind.TRANSACTION, "", plan.request(), (step, hash) -> prepare(plan, step, hash));
-        if (prepared != null) {
-            steps.journal().transact(new TransactionMove.Commit(prepared));
-        }
+    Db.Committed atomically(Consumer<TransactionWrites> body) {
+        var plan = collect(body);
+        Steps.Action action =
+                (step, hash) -> prepare(plan, new StepKey(ticket.run().id(), step, hash));
+        var outcome = reserved.isOpen()
+                ? steps.commit(StepKind.TRANSACTION, "", plan.request(), action)
+                : steps.effect(StepKind.TRANSACTION, "", plan.request(), action);
+        commitIfPrepared();
         if (outcome instanceof Outcome.Refused refusal) {
             throw TransactionRefusals.thrown(refusal, plan.entities());
         }
-        return new CommittedEntities(steps, CommittedEntity.in(Values.done(outcome)));
+        var committed = CommittedEntity.in(Values.done(outcome));
+        noteWrites(plan, committed);
+        return new CommittedEntities(steps, committed);
     }
 
-    private Outcome prepare(TransactionPlan plan, int step, String hash) {
+    private TransactionPlan collect(Consumer<TransactionWrites> body) {
+        var plan = new TransactionPlan(entities, steps, reads);
+        var journal = steps.journal();
+        // The lambda may ask for the time, but cannot take that step.
+        var _ = steps.present();
+        try {
+            journal.collect(StepKind.TRANSACTION.word(), () -> body.accept(plan));
+        } catch (RuntimeException e) {
+            // It may have seen one entity before another transaction and one after it, and no commit will test that.
+            if (plan.read().size() > 1
+                    && journal.recordedAt(journal.index()) == null
+                    && !plan.read().stream().allMatch(reserved::hasQueuedAt)) {
+                throw reserved.readAgain(plan.read());
+            }
+            throw e;
+        } finally {
+            plan.close();
+        }
+        return plan;
+    }
+
+    private void noteWrites(TransactionPlan plan, List<CommittedEntity> committed) {
+        for (var one : committed) {
+            if (steps.code().noun(one.noun()) instanceof NounModel noun
+                    && plan.partsOf(new EntityKey(noun, one.id())) instanceof EntityParts parts) {
+                reads.written(parts.key(), parts.changes(), one.state());
+            }
+        }
+    }
+
+    /** Takes the step of a single write, in the transaction that has reserved its entity. */
+    Outcome commitAlone(
+            StepKind kind, EntityKey entity, JsonNode request, EntityCommand command, EntityCommand.Expect expected) {
+        isAlone = true;
+        var outcome = steps.commit(kind, entity.target(), request, (step, hash) -> {
+            var answer = prepare(List.of(participant(
+                    entity, command, expected, new StepKey(ticket.run().id(), step, hash))));
+            return answer instanceof Outcome.Done(var all)
+                    ? new Outcome.Done(CommittedEntity.in(all).getFirst().state())
+                    : answer;
+        });
+        commitIfPrepared();
+        return outcome;
+    }
+
+    private void commitIfPrepared() {
+        if (prepared != null) {
+            steps.journal().transact(new TransactionMove.Commit(prepared));
+        }
+    }
+
+    private Outcome prepare(TransactionPlan plan, StepKey key) {
         if (plan.entities().isEmpty()) {
             return new Outcome.Done(Json.list());
         }
         entities.awaitUpgrade("db.atomically");
-        var key = new StepKey(ticket.run().id(), step, hash);
-        var participants = plan.entities().stream()
-                .map(one -> participant(one, key))
+        return prepare(plan.entities().stream()
+                .map(one -> participant(one.key(), commandOf(one), plan.expectationOf(one), key))
                 .sorted(Participant.ORDER)
-                .toList();
+                .toList());
+    }
+
+    private Outcome prepare(List<Participant> participants) {
         var files = new ArrayList<WrittenFiles>();
         var owners = owners(participants);
         var refusal = refusalOf(participants, owners, files);
-        var outcome = refusal == null ? reserve(participants, withOwners(participants, owners)) : refusal;
-        if (outcome instanceof Outcome.Refused) {
+        if (refusal != null) {
             files.forEach(WrittenFiles::release);
+            return refusal;
         }
-        return outcome;
+        return reserve(participants, withOwners(participants, owners), () -> files.forEach(WrittenFiles::release));
     }
 
-    private Participant participant(EntityParts one, StepKey key) {
-        var command = new EntityCommand.Sequence(one.parts().stream()
+    private EntityCommand commandOf(EntityParts one) {
+        return new EntityCommand.Sequence(one.parts().stream()
                 .map(part -> part.kind() == Kind.REQUIRE ? entities.require(one.noun(), part.value()) : part.command())
                 .toList());
-        return new Participant(one.noun(), command, entities.request(one.noun(), one.id(), command, key, false));
+    }
+
+    private Participant participant(
+            EntityKey entity, EntityCommand command, EntityCommand.@Nullable Expect expected, StepKey key) {
+        var guarded = conflicts.guarded(entity, expected, command);
+        return new Participant(
+                entity.noun(), guarded, entities.request(entity.noun(), entity.id(), guarded, key, false), expected);
     }
 
     /** Makes the checks that precede any write, and adds the files that they reserve. */
@@ -120,11 +204,11 @@ public final class TransactionSteps {
             files.add(new WrittenFiles(host, steps, one.noun(), one.id(), owners));
             var ofFiles = files.getLast().refusalOf(one.command());
             if (ofFiles != null) {
-                return refused(one, ofFiles);
+                return refused(one, ofFiles.code(), ofFiles.detail());
             }
             var ofPerson = steps.personal().refusalOf(one.noun(), one.id(), one.command());
             if (ofPerson != null) {
-                return TransactionRefusals.by(one.noun(), one.id(), ofPerson.code(), ofPerson.detail());
+                return refused(one, ofPerson.code(), ofPerson.detail());
             }
         }
         return null;
@@ -168,21 +252,26 @@ public final class TransactionSteps {
     }
 
     /** Reserves all entities, or none. It first asks them all at once; if one is taken, it begins again and waits for each in turn. */
-    private Outcome reserve(List<Participant> participants, List<Cause> causes) {
+    private Outcome reserve(List<Participant> participants, List<Cause> causes, Runnable ifRefused) {
         var ids = participants.stream().map(Participant::id).toList();
-        for (int tries = participants.size() > 1 ? 0 : 1; ; tries++) {
-            var transaction = ticket.run().id() + "." + Long.toHexString(host.nonce());
-            steps.journal().transact(new TransactionMove.Begin(transaction, ids));
+        var open = reserved.handOver();
+        for (int tries = participants.size() > 1 || open != null ? 0 : 1; ; tries++) {
+            var transaction = tries == 0 && open != null ? open.transaction() : reserved.newTransaction();
+            var held = tries == 0 && open != null ? open.ids() : List.<String>of();
+            steps.journal()
+                    .transact(new TransactionMove.Begin(
+                            transaction,
+                            Stream.concat(held.stream(), ids.stream()).toList()));
             boolean waits = tries > 0;
             var requests = IntStream.range(0, ids.size())
                     .mapToObj(i -> asPrepare(participants.get(i).request(), causes.get(i), transaction, waits))
                     .toList();
             var answers = waits ? inTurn(requests) : host.prepare(requests);
-            var reserved = IntStream.range(0, answers.size())
+            var voted = IntStream.range(0, answers.size())
                     .filter(i -> answers.get(i) instanceof EntityAnswer.Prepared)
                     .mapToObj(ids::get)
                     .toList();
-            if (reserved.size() == ids.size()) {
+            if (voted.size() == ids.size()) {
                 host.beforeCommit(IntStream.range(0, ids.size())
                         .filter(i -> ((EntityAnswer.Prepared) answers.get(i)).changes())
                         .mapToObj(i -> requests.get(i).noun().firstName())
@@ -191,10 +280,13 @@ public final class TransactionSteps {
                 steps.journal().checkpoint();
                 return committed(participants, answers);
             }
-            steps.journal().transact(new TransactionMove.Abort(reserved));
+            steps.journal()
+                    .transact(new TransactionMove.Abort(
+                            Stream.concat(held.stream(), voted.stream()).toList()));
             for (int i = 0; i < answers.size(); i++) {
                 if (answers.get(i) instanceof EntityAnswer.Refused refused) {
-                    return refused(participants.get(i), refused);
+                    ifRefused.run();
+                    return refused(participants.get(i), refused, participants);
                 }
             }
             if (waits) {
@@ -252,7 +344,20 @@ public final class TransactionSteps {
         return new Outcome.Done(answer);
     }
 
-    private static Outcome.Refused refused(Participant by, EntityAnswer.Refused refusal) {
-        return TransactionRefusals.by(by.noun(), by.id(), refusal.code(), refusal.detail());
+    private Outcome.Refused refused(Participant by, EntityAnswer.Refused refusal, List<Participant> all) {
+        var detail = by.expected() != null && Code.LOST_UPDATE.is(refusal.code())
+                ? conflicts
+                        .resolve(
+                                by.key(),
+                                by.expected(),
+                                refusal.detail(),
+                                all.stream().map(Participant::key).toList())
+                        .detail()
+                : refusal.detail();
+        return refused(by, refusal.code(), detail);
+    }
+
+    private Outcome.Refused refused(Participant by, String code, String detail) {
+        return isAlone ? new Outcome.Refused(code, detail) : TransactionRefusals.by(by.noun(), by.id(), code, detail);
     }
 }

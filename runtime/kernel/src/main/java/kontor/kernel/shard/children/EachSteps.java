@@ -276,10 +276,16 @@ public final class EachSteps {
         return open.containsKey(key(run, step));
     }
 
+    /** Whether a step can start no further row or branch for now, and those that are open only sleep or wait for events. */
+    public boolean onlyWaits(String run, int step) {
+        var each = open.get(key(run, step));
+        return each != null && !hasRoom(each.state) && each.state.workingPages().isEmpty();
+    }
+
     /** Lets another page begin in place of one whose remaining rows wait. */
     public void waits(String run, int step, int page, Moment now, Out out) {
         var each = open.get(key(run, step));
-        if (each != null && !each.state.exhausted() && each.state.workingPages().contains(page)) {
+        if (each != null && each.state.workingPages().contains(page)) {
             each.state = each.state.afterWaiting(page);
             save(each, out);
             advance(each, now, out);

@@ -14,6 +14,7 @@ import kontor.kernel.run.Branches;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachPage;
+import kontor.sdk.Rule.Guarantee;
 import org.jspecify.annotations.Nullable;
 
 /** The pages of {@code each} steps whose rows are visited here, until the last of their runs has ended. */
@@ -25,6 +26,10 @@ public final class OpenPages {
     private static final class Page {
         final Message message;
         final EachPage page;
+
+        /** A branch that waits keeps its place, so only the next tick of a schedule needs to know. */
+        final boolean reportsWaiting;
+
         int open;
         int completed;
         int failed;
@@ -40,7 +45,12 @@ public final class OpenPages {
         Page(Message message, int open, int completed, int failed) {
             // Thousands of pages may wait, and need nothing of their parent but its address.
             this.message = message.withoutData();
-            this.page = Wire.of(message.data(), EachPage.class).withoutParent();
+            var whole = Wire.of(message.data(), EachPage.class);
+            this.page = whole.withoutParent();
+            this.reportsWaiting = !whole.branch()
+                    || (whole.message().source().equals(Message.SCHEDULES)
+                            && whole.code() != null
+                            && whole.code().release().guarantees().has(Guarantee.TICKS_WHILE_WAITING));
             this.open = open;
             this.completed = completed;
             this.failed = failed;
@@ -92,7 +102,7 @@ public final class OpenPages {
         var page = pages.get(id);
         if (page == null
                 || page.waits
-                || page.page.branch()
+                || !page.reportsWaiting
                 || page.stuck.size() * STUCK_FRACTION > page.page.ids().size()) {
             return null;
         }

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.flow.GateSignal;
 import kontor.kernel.flow.GateSignal.Visit;
@@ -84,7 +83,10 @@ public final class PageVisits {
     /** Compensates the children of an earlier step. The parent's step waits for the lanes as an {@code each} does for its pages. */
     public void undo(RunRecord parent, int step, JointUndo children, Moment now, Out out) {
         int lanes = Math.min(children.pages(), children.atOnce());
-        var inFlight = IntStream.range(0, lanes).boxed().toList();
+        var inFlight = children.firstPages(lanes).stream()
+                .map(page -> page % lanes)
+                .sorted()
+                .toList();
         each.open(parent.id(), step, new EachState("", Json.object(), null, true, lanes, inFlight, 0, 0), now, out);
         // Only an operator's word overrides the plain cancellation that the children got together with their parent.
         var by = Cancellations.anyWithoutUndo(parent) ? parent.cancelledBy() : Branches.stopper(parent.id());
@@ -94,8 +96,8 @@ public final class PageVisits {
 
     private void begin(
             RunRecord parent, JointUndo children, int lanes, @Nullable Compensation undo, Moment now, Out out) {
-        for (int i = 1; i <= lanes; i++) {
-            post(new Visit(parent.id(), context.shard(), children.step(), children.pages() - i, lanes, undo), now, out);
+        for (int page : children.firstPages(lanes)) {
+            post(new Visit(parent.id(), context.shard(), children.step(), page, lanes, undo), now, out);
         }
     }
 

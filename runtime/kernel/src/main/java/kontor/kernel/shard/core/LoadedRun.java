@@ -37,6 +37,7 @@ public final class LoadedRun {
     private boolean needsConsent;
 
     private int last = -1;
+    private int lastCommand = -1;
     private StepKind lastKind = StepKind.UNKNOWN;
     private @Nullable StepRecord task;
     private boolean undos;
@@ -77,6 +78,9 @@ public final class LoadedRun {
             // Only sends can precede an unrecorded write.
             isInDoubt &= lastKind == StepKind.SEND;
             task = AwaitedTask.after(task, step);
+        }
+        if (StepKind.ASK.is(step)) {
+            lastCommand = step.index();
         }
         if (step.outcome() == null) {
             open.add(step.index());
@@ -125,6 +129,11 @@ public final class LoadedRun {
     /** Whether the run executes, and can do nothing before this step has its outcome. */
     public boolean waitsAt(int step) {
         return token > 0 && step == last && isOpen(step);
+    }
+
+    /** Whether it has sent a command that has not been answered. */
+    public boolean asks() {
+        return lastCommand >= 0 && isOpen(lastCommand);
     }
 
     /** Whether it waits for runs that it has started: a command, the rows of an {@code each}, or branches. */

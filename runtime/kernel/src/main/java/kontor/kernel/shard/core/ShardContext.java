@@ -1,18 +1,22 @@
 package kontor.kernel.shard.core;
 
+import java.time.Instant;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.message.Message;
+import kontor.kernel.model.Guarantees;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.RuleModel;
 import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import org.jspecify.annotations.Nullable;
 
-/** The values that all parts of one shard share. Only the release and the pauses change. */
+/** The values that all parts of one shard share. Only the release, the pauses and the time change. */
 public final class ShardContext {
     private final int shard;
     private final int shards;
@@ -21,6 +25,8 @@ public final class ShardContext {
     private final Guard guard;
     private final Pauses pauses;
     private Model model;
+    private Instant now = Instant.EPOCH;
+    private BooleanSupplier hasNodeWithoutEditions = () -> false;
     private BiConsumer<RunPhase, Transition> observer = (_, _) -> {};
     private BiFunction<RunRecord, Message, RunRecord> naming = (run, _) -> run;
 
@@ -49,6 +55,27 @@ public final class ShardContext {
     public void deploy(Model next) {
         model = next;
         pauses.deploy(next);
+    }
+
+    /** Returns the time of the command that the shard is handling. */
+    public Instant now() {
+        return now;
+    }
+
+    public void at(Instant time) {
+        now = time;
+    }
+
+    public void watchVersions(BooleanSupplier older) {
+        hasNodeWithoutEditions = older;
+    }
+
+    /** Returns the guarantees with which a run begins. An older node that took it over could not replay the steps that they add. */
+    public Guarantees guaranteesOf(RuleModel rule) {
+        var wanted = model.guaranteesOf(rule);
+        return wanted.equals(rule.options().guarantees()) || !hasNodeWithoutEditions.getAsBoolean()
+                ? wanted
+                : rule.options().guarantees();
     }
 
     public Pauses pauses() {

@@ -51,7 +51,7 @@ public final class Participants {
     private static final class Share {
         final String transaction;
         final int coordinator;
-        final String step;
+        String step;
         final Map<String, Reservation> reservations = new LinkedHashMap<>();
 
         /** The events that entities have yet to write, by the names of their reservations. */
@@ -104,6 +104,10 @@ public final class Participants {
     private Share add(Reservation reservation) {
         var share = shares.computeIfAbsent(reservation.transaction(), _ -> new Share(reservation));
         share.reservations.put(reservation.name(), reservation);
+        // An earlier step may have reserved other entities in order to read them.
+        if (reservation.change() != null) {
+            share.step = stepOf(reservation.cause());
+        }
         return share;
     }
 
@@ -112,6 +116,15 @@ public final class Participants {
         out.event(new ShardEvent.FlowMoved(reservation.name(), reservation));
         if (reservation.askedAt().plus(LONG_WAIT).isBefore(now)) {
             inquire(share, now, out);
+        }
+    }
+
+    /** A reservation that has been released meanwhile stays so: its row may already be that of the next transaction. */
+    public void extended(Reservation reservation, Instant now, Out out) {
+        if (shares.get(reservation.transaction()) instanceof Share share
+                && share.commit == null
+                && share.reservations.containsKey(reservation.name())) {
+            reserved(reservation, now, out);
         }
     }
 

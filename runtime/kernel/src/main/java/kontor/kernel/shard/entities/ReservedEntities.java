@@ -50,6 +50,14 @@ public final class ReservedEntities {
         mailbox.accept(new ShardCommand.Reserved(reservation));
     }
 
+    /** Appends the change of a reservation that had none. */
+    public void extend(Reservation reservation) {
+        reservations.computeIfPresent(
+                reservation.name(),
+                (_, known) -> known.transaction().equals(reservation.transaction()) ? reservation : known);
+        mailbox.accept(new ShardCommand.Extended(reservation));
+    }
+
     /** Carries out {@link Effect.Unreserve}. */
     public void remove(Reservation reservation) {
         reservations.computeIfPresent(

@@ -90,6 +90,9 @@ public final class Attempts {
                 advanced(loaded, out);
             }
         }
+        if (loaded.asks()) {
+            runs.lend(loaded.run.id(), true, out);
+        }
         progress.sends().forEach(send -> outbox.send(send, now, out));
     }
 
@@ -150,7 +153,9 @@ public final class Attempts {
         saveProgress(loaded, progress, now, out);
         // The command will have its effect, so its undo must be reached.
         if (loaded.run.isCancelling()
-                && !((reason instanceof Suspension.Reply || reason instanceof Suspension.Paused)
+                && !((reason instanceof Suspension.Reply
+                                || reason instanceof Suspension.Paused
+                                || reason instanceof Suspension.ReadAgain)
                         && completion.windsDown(loaded.run))) {
             completion.endCancelled(loaded, Moment.of(now), out);
             return;
@@ -161,6 +166,10 @@ public final class Attempts {
         switch (reason) {
             case Suspension.Paused _ -> {
                 runs.paused(loaded, now, out);
+                return;
+            }
+            case Suspension.ReadAgain _ -> {
+                runs.readsAgain(loaded, now, out);
                 return;
             }
             case Suspension.Sleep(var until) -> runs.suspendAs(loaded, Transition.SLEEP, until, out);
@@ -248,6 +257,7 @@ public final class Attempts {
         var loaded = runs.find(run);
         if (loaded != null) {
             loaded.answered(step);
+            runs.lend(run, loaded.asks(), out);
             out.effect(new Effect.Replied(run, step, outcome));
         } else {
             reads.answered(run);

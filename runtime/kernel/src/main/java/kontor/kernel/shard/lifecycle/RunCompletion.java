@@ -48,13 +48,14 @@ import kontor.kernel.shard.messages.Undelivered;
 import kontor.kernel.shard.scheduling.Runs;
 import kontor.kernel.shard.scheduling.WaitingRows;
 import kontor.sdk.Retry;
+import kontor.sdk.Rule.Guarantee;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what follows an attempt: completion, a retry, or failure, which runs the compensations first. Ends and cancels runs. */
 public final class RunCompletion {
     /** The longest pause of a run that keeps its turn: other runs wait for it, and that order must survive a crash. */
-    public static final Duration MAX_IN_ORDER_PAUSE = Duration.ofMinutes(30);
+    public static final Duration MAX_IN_ORDER_PAUSE = Runs.LONGEST_TURN_TIMER;
 
     private static final Duration UNREACHABLE_PAUSE = Duration.ofSeconds(1);
 
@@ -103,7 +104,8 @@ public final class RunCompletion {
             case End.Returned(var value) -> {
                 // A rule that answers a caller completes regardless. Any other run fails, and names the rows that did
                 // not complete.
-                var failed = answers(loaded) ? null : RowFailures.of(loaded.steps);
+                var failed =
+                        answers(loaded) || loaded.run.has(Guarantee.EACH_THROWS) ? null : RowFailures.of(loaded.steps);
                 if (failed == null && loaded.hasUndos() && EachPage.isJoint(loaded.message)) {
                     awaitParent(loaded, value, now, out);
                 } else {

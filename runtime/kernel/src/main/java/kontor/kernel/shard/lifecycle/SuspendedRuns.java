@@ -20,6 +20,7 @@ import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Undo;
 import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.Effect;
@@ -203,6 +204,11 @@ public final class SuspendedRuns {
             out.event(new ShardEvent.Moved(run.until(RunState.WAITING, null)));
         } else if (run.wakeAt() == null || run.wakeAt().isAfter(now)) {
             Runs.timer(run, out);
+        } else if (run.dueAt() instanceof Instant at && at.isAfter(now)) {
+            var waiting = Runs.backingOff(run, at, now.plus(Runs.LONGEST_TURN_TIMER));
+            reads.changed(run.id());
+            out.event(new ShardEvent.Moved(waiting));
+            Runs.timer(waiting, out);
         } else if (run.state() != RunState.WAITING && context.pauses().setsAside(run)) {
             // It stays in the state by which the job has selected it.
             reads.defer(run.id());
@@ -375,6 +381,14 @@ public final class SuspendedRuns {
         }
     }
 
+    // They are the compensation that is asked for, and would do their work twice if they were started again.
+    private boolean awaitsChildrenOfUndo(ActiveRun active) {
+        return Undo.isUnderWay(active.steps())
+                && active.steps().stream()
+                        .anyMatch(step -> (Branches.begin(step) || StepKind.EACH.is(step))
+                                && each.isOpen(active.run().id(), step.index()));
+    }
+
     /** Cancels a run that is not in memory, together with its waits and pages. */
     void cancel(ActiveRun active, Moment now, Out out) {
         var run = active.run();
@@ -383,6 +397,11 @@ public final class SuspendedRuns {
             return;
         }
         boolean undoes = Cancellations.wantUndo(run);
+        if (undoes && awaitsChildrenOfUndo(active)) {
+            reads.changed(run.id());
+            out.event(new ShardEvent.Moved(Cancellations.begun(run)));
+            return;
+        }
         for (var step : active.steps()) {
             if (step.outcome() == null && run.state() == RunState.WAITING) {
                 Runs.endWaits(run.id(), WaitKey.of(step), out);

@@ -13,6 +13,7 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.message.TraceContext;
+import kontor.kernel.model.Guarantees;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.run.RunRecord;
@@ -224,7 +225,8 @@ public final class Inbox {
     private RunRecord run(Message message, String rule, @Nullable String row, Instant now) {
         var id = Ids.run(message.source(), message.id(), rule, row == null ? "" : row, message.accepted());
         var known = context.model().rule(rule);
-        var release = RunRelease.of(context.model().release());
+        var release = RunRelease.of(context.model().release())
+                .with(known == null ? Guarantees.NONE : context.guaranteesOf(known));
         var run = known == null
                 ? RunRecord.accepted(id, context.shard(), rule, message, row, "", now, release)
                         .in(RunState.BLOCKED)

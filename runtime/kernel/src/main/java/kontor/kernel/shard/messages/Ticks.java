@@ -7,8 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import kontor.kernel.message.Ids;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
+import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.schedule.Cron;
 import kontor.kernel.schedule.ScheduleChange;
 import kontor.kernel.shard.Effect;
@@ -16,9 +21,12 @@ import kontor.kernel.shard.Out;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ScheduleState;
+import kontor.kernel.shard.children.EachSteps;
 import kontor.kernel.shard.core.Moment;
+import kontor.kernel.shard.core.PendingReads;
 import kontor.kernel.shard.core.ShardContext;
 import kontor.sdk.Missed;
+import kontor.sdk.Rule.Guarantee;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +47,8 @@ public final class Ticks {
 
     private final ShardContext context;
     private final Inbox inbox;
+    private final PendingReads reads;
+    private final EachSteps each;
     private final Map<String, Schedule> schedules = new TreeMap<>();
     /** Stored schedules whose rules the model does not have. */
     private final Map<String, ScheduleState> unloaded = new TreeMap<>();
@@ -95,7 +105,9 @@ public final class Ticks {
         }
     }
 
-    public Ticks(ShardContext context, Inbox inbox, ShardSnapshot snapshot) {
+    public Ticks(ShardContext context, Inbox inbox, PendingReads reads, EachSteps each, ShardSnapshot snapshot) {
+        this.reads = reads;
+        this.each = each;
         this.context = context;
         this.inbox = inbox;
         snapshot.schedules().forEach(state -> unloaded.put(state.rule(), state));
@@ -297,6 +309,9 @@ public final class Ticks {
     /** Runs the missed ticks, oldest first: one after the other, or many at once if they may overlap. */
     private void catchUp(Schedule schedule, Moment now, Out out) {
         int max = schedule.ticks.overlap() ? MAX_AT_ONCE : schedule.open == null ? 1 : 0;
+        if (max == 0) {
+            lookAtOpenRun(schedule, out);
+        }
         for (int i = 0; i < max; i++) {
             var tick = schedule.owed(now.date());
             if (tick.isEmpty()) {
@@ -317,6 +332,55 @@ public final class Ticks {
             out.event(new ShardEvent.Skipped(schedule.rule, waiting, ++schedule.skipped));
         }
         schedule.waiting = tick;
+        lookAtOpenRun(schedule, out);
+    }
+
+    /** Reads the run that holds up a tick, if the rule lets the tick pass a run that only waits. */
+    private void lookAtOpenRun(Schedule schedule, Out out) {
+        if (schedule.open != null && passesWaitingRun(schedule)) {
+            reads.request(schedule.open, out);
+        }
+    }
+
+    private boolean passesWaitingRun(Schedule schedule) {
+        return context.model().rule(schedule.rule) instanceof RuleModel rule
+                && rule.has(Guarantee.TICKS_WHILE_WAITING)
+                && (schedule.waiting != null
+                        || (schedule.ticks.missed() == Missed.ALL
+                                && schedule.owed(context.now()).isPresent()));
+    }
+
+    /** Notes that a run, or its rows or branches, may have begun to wait. */
+    public void mayRest(String run, Out out) {
+        for (var schedule : schedules.values()) {
+            if (run.equals(schedule.open)) {
+                lookAtOpenRun(schedule, out);
+            }
+        }
+    }
+
+    /** Starts the tick that waits for a run which has been read, if that only sleeps or waits for events. */
+    public void loaded(ShardSnapshot.ActiveRun active, Moment now, Out out) {
+        var run = active.run();
+        if (run.source().equals(Message.SCHEDULES)
+                && schedules.get(context.model().firstNameOf(run.rule())) instanceof Schedule schedule
+                && run.id().equals(schedule.open)
+                && passesWaitingRun(schedule)
+                && rests(active, now.clock())) {
+            release(schedule, now, out);
+        }
+    }
+
+    private boolean rests(ShardSnapshot.ActiveRun active, Instant now) {
+        var run = active.run();
+        if (run.wakeAt() != null && !run.wakeAt().isAfter(now)) {
+            return false;
+        }
+        return run.state() == RunState.SLEEPING
+                || (run.phase() == RunPhase.WAITING
+                        && active.steps().stream()
+                                .anyMatch(step -> step.outcome() == null
+                                        && (StepKind.NEXT.is(step) || each.onlyWaits(run.id(), step.index()))));
     }
 
     private void run(Schedule schedule, Instant tick, Moment now, Out out) {
@@ -342,6 +406,10 @@ public final class Ticks {
         if (schedule == null || !run.id().equals(schedule.open)) {
             return;
         }
+        release(schedule, now, out);
+    }
+
+    private void release(Schedule schedule, Moment now, Out out) {
         schedule.open = null;
         var waiting = schedule.waiting;
         schedule.waiting = null;

@@ -1,6 +1,8 @@
 package kontor.kernel.shard.scheduling;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.Set;
 import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.flow.Hold;
 import kontor.kernel.flow.Hold.Reason;
@@ -25,6 +27,8 @@ import kontor.kernel.shard.gates.Passes;
 import kontor.kernel.shard.scheduling.Turns.Need;
 import kontor.kernel.shard.scheduling.Turns.Place;
 import kontor.kernel.shard.scheduling.Turns.Stage;
+import kontor.sdk.Rule.Guarantee;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * only those for interrupted that were executing.
  */
 public final class Dispatcher {
+    /** The errors of attempts whose thread was given up, together with the steps that it had not recorded. */
+    private static final Set<String> ABANDONED = Code.ids(Code.STALLED, Code.HEAP_FULL);
+
     private final ShardContext context;
     private final DueWork timers;
     private final DueWork answers;
@@ -87,7 +94,7 @@ public final class Dispatcher {
             return Hold.by(Reason.RATE);
         }
         if (!place.hasTurn()) {
-            return new Hold(Reason.TURN, place.lane.order.getFirst().run, null);
+            return new Hold(Reason.TURN, place.lane.order.holders().getFirst().run, null);
         }
         if (!hasRoom && queue.lackOf(place) instanceof Reason lack) {
             return Hold.by(lack);
@@ -116,14 +123,17 @@ public final class Dispatcher {
         var run = loaded.run;
         reads.changed(run.id());
         var rule = context.model().ruleOf(run);
-        var known = turns.find(run.id());
+        boolean sharesTurns = order.sharesTurns(run);
+        var known = sharesTurns ? order.placeOf(run) : turns.find(run.id());
         var hasPass = table.has(run.id());
         // A run that kept its turn before its rule had gates passes none: runs with permits may be waiting for it.
-        var gated = (hasPass || (passes.controls(run, rule) && (known == null || !known.isPastGates)))
+        var gated = (hasPass || (passes.controls(run, rule) && (known == null || sharesTurns || !known.isPastGates)))
                 && !EachPage.isBranch(loaded.message);
         var takesTurns = order.takesTurns(run);
-        var waitsForGates =
-                gated && !hasPass && takesTurns && (known == null ? order.anyBeforeGates(run) : !known.hasTurn());
+        var waitsForGates = gated
+                && (!hasPass || sharesTurns)
+                && takesTurns
+                && (known == null ? order.anyBeforeGates(run) : !known.hasTurn());
         var isNew = loaded.previous == PreviousAttempt.NONE && !hasPass;
         if (gated && !waitsForGates && !passes.admits(loaded, isNew, lacksMemory(run), now, out)) {
             leaveAtGate(loaded, out);
@@ -139,7 +149,14 @@ public final class Dispatcher {
 
     /** Leaves a run in the store until its pass has it read. */
     void leaveAtGate(LoadedRun loaded, Out out) {
-        forget(loaded.run.id(), out);
+        if (turns.find(loaded.run.id()) instanceof Place place
+                && place.hasTurn()
+                && order.keepsTurnAtGate(loaded.run.rule())) {
+            queue.move(place, Stage.KEPT);
+            lend(place, true, out);
+        } else {
+            forget(loaded.run.id(), out);
+        }
         loadedRuns.moved(loaded, context.after(Transition.ENTER_GATE, loaded.run, loaded.soFar()), null, out);
     }
 
@@ -166,12 +183,13 @@ public final class Dispatcher {
     }
 
     private static boolean isThrottled(@Nullable RuleModel rule) {
-        return rule != null && rule.flow().limits().stream().anyMatch(limit -> limit.period() != null);
+        return rule != null && rule.isThrottled();
     }
 
     private void seat(LoadedRun loaded, Place place, @Nullable RuleModel rule, boolean waitsForGates, Out out) {
         var before = place.stage;
         queue.move(place, Stage.KEPT);
+        place.lends = false;
         place.need = need(loaded, rule, before.isQueued() && place.need == Need.MEMORY_AND_PACE);
         place.bytes = loaded.bytes();
         place.isUntouched = loaded.isUntouched();
@@ -255,10 +273,22 @@ public final class Dispatcher {
         place.isUntouched = false;
         context.pauses().forget(place.run);
         if (loaded.run.phase() == RunPhase.QUEUED) {
-            var started = context.after(Transition.START, loaded.run);
+            var started = resumed(context.after(Transition.START, loaded.run), loaded.previous);
             loadedRuns.moved(loaded, started.awaitsResumption() ? started.withError(null) : started, null, out);
         }
         loadedRuns.execute(loaded, out);
+        if (loaded.asks()) {
+            lend(place, true, out);
+        }
+    }
+
+    /** Notes the present, unless the previous attempt may have made an unrecorded write that depends on the time which it saw. */
+    private RunRecord resumed(RunRecord run, PreviousAttempt previous) {
+        boolean isInDoubt = previous == PreviousAttempt.INTERRUPTED
+                || (run.error() != null && ABANDONED.contains(run.error().code()));
+        return run.has(Guarantee.CURRENT_TIME) && !isInDoubt
+                ? run.following(run.release().resumed(context.now()), run.fingerprint())
+                : run;
     }
 
     // --- what ends a hold
@@ -284,21 +314,29 @@ public final class Dispatcher {
         }
     }
 
+    /** Notes whether a run waits for a command or a permit. The commands of other runs may then pass it. */
+    void lend(Place place, boolean lends, Out out) {
+        if (place.lane.mailbox != null) {
+            proceed(place.lane.order.lend(place, lends), out);
+        }
+    }
+
     private void handOn(Place place, Out out) {
-        var next = turns.giveUpTurn(place);
-        if (next == null) {
-            return;
-        }
-        if (loadedRuns.find(next.run) instanceof LoadedRun loaded) {
-            decide(loaded, next, true, false, out);
-        } else if (next.stage == Stage.STORED) {
-            queue.store(next);
-        }
-        // Runs go to new gates one at a time.
-        if (place.lane.queued > 0
-                && !(context.model().rule(place.lane.rule.name) instanceof RuleModel rule
-                        && rule.flow().hasGates())) {
+        var next = place.lane.order.remove(place);
+        if (!next.isEmpty()) {
+            proceed(next, out);
             queue.readAhead(place, out);
+        }
+    }
+
+    /** Lets the runs go on that have got the turn. */
+    private void proceed(List<Place> granted, Out out) {
+        for (var next : granted) {
+            if (loadedRuns.find(next.run) instanceof LoadedRun loaded) {
+                decide(loaded, next, true, false, out);
+            } else if (next.stage == Stage.STORED) {
+                queue.store(next);
+            }
         }
     }
 }

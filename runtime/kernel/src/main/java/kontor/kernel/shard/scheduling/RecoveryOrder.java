@@ -12,25 +12,25 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import kontor.kernel.model.Model;
 import kontor.kernel.shard.ShardSnapshot.ListedRun;
 
 /** The order in which the runs of a recovering shard queue for their turns again. */
 public final class RecoveryOrder {
-    private record Lane(String rule, String subject) {}
-
     private RecoveryOrder() {}
 
     /**
      * Visits runs that are given oldest first. One that had given up its turn follows the run that has it, and those that were accepted
      * before it woke.
      *
-     * @param isTaken whether a visited run has the turn of this one's rule and subject
+     * @param lane is equal for the runs that take turns with each other
+     * @param isTaken whether a visited run has the turn that this one needs
      */
     public static void visit(
-            Model model, List<ListedRun> runs, Predicate<ListedRun> isTaken, Consumer<ListedRun> visitor) {
-        Function<ListedRun, Lane> lane = run -> new Lane(model.firstNameOf(run.rule()), run.subject());
-        Map<Lane, Deque<ListedRun>> woken = runs.stream()
+            List<ListedRun> runs,
+            Function<ListedRun, Object> lane,
+            Predicate<ListedRun> isTaken,
+            Consumer<ListedRun> visitor) {
+        Map<Object, Deque<ListedRun>> woken = runs.stream()
                 .filter(run -> run.lacksTurnSince() != null)
                 .sorted(Comparator.comparing(RecoveryOrder::since))
                 .collect(Collectors.groupingBy(lane, LinkedHashMap::new, Collectors.toCollection(ArrayDeque::new)));

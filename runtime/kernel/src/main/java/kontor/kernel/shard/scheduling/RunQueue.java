@@ -10,6 +10,7 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import kontor.kernel.flow.Hold;
 import kontor.kernel.message.Message;
+import kontor.kernel.model.RuleModel;
 import kontor.kernel.shard.Out;
 import kontor.kernel.shard.core.DueWork;
 import kontor.kernel.shard.core.PendingReads;
@@ -192,16 +193,25 @@ public final class RunQueue {
 
     /** Reads the next runs of a lane, so that a backlog is not worked off one round trip at a time. */
     void readAhead(Place predecessor, Out out) {
-        var lane = predecessor.lane;
-        if (lane.queued == 0 || context.pauses().holds(lane.rule.name)) {
+        if (predecessor.lane.mailbox == null && predecessor.lane.queued == 0) {
             return;
         }
-        for (var place : lane.order.stream()
-                .limit(READ_AHEAD)
+        for (var place : predecessor
+                .lane
+                .order
+                .waiting()
+                .limit(READ_AHEAD - 1)
                 .filter(one -> one.stage == Stage.STORED)
                 .toList()) {
             long bytes = place.bytes == 0 ? predecessor.bytes : place.bytes;
-            if (bytes == 0 || awaitsRate(place) || !mayWaitInMemory(lane, bytes)) {
+            var rule = place.lane.rule.name;
+            // Runs go to gates one at a time.
+            if (bytes == 0
+                    || context.pauses().holds(rule)
+                    || (context.model().rule(rule) instanceof RuleModel known
+                            && known.flow().hasGates())
+                    || awaitsRate(place)
+                    || !mayWaitInMemory(place.lane, bytes)) {
                 return;
             }
             read(place, Stage.AHEAD, bytes, out);

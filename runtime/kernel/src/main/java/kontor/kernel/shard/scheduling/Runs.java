@@ -1,5 +1,6 @@
 package kontor.kernel.shard.scheduling;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
@@ -19,6 +21,7 @@ import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Out;
 import kontor.kernel.shard.PausedRules;
 import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.kernel.shard.core.LoadedRun;
 import kontor.kernel.shard.core.PendingReads;
 import kontor.kernel.shard.core.ShardContext;
@@ -33,7 +36,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Hands a shard's runs to the {@link Dispatcher}, and takes them out of memory again with their turns and permits. */
 public final class Runs {
+    /** Every recovery reads the runs whose timers are due within this time, and so finds those that keep their turns. */
+    public static final Duration LONGEST_TURN_TIMER = Duration.ofMinutes(30);
+
     private final ShardContext context;
+    private final TurnOrder order;
     private final PendingReads reads;
     private final PassTable table;
     private final Passes passes;
@@ -49,6 +56,7 @@ public final class Runs {
     public Runs(
             ShardContext context,
             Turns turns,
+            TurnOrder order,
             RunQueue queue,
             PendingReads reads,
             PassTable table,
@@ -61,6 +69,7 @@ public final class Runs {
         this.coordinator = coordinator;
         this.context = context;
         this.turns = turns;
+        this.order = order;
         this.queue = queue;
         this.reads = reads;
         this.table = table;
@@ -161,6 +170,21 @@ public final class Runs {
         }
     }
 
+    /** Queues a run that has discarded outdated reads for another attempt. It keeps its turn and its permits. */
+    public void readsAgain(LoadedRun loaded, Instant now, Out out) {
+        var place = Objects.requireNonNull(turns.find(loaded.run.id()));
+        unload(loaded, now, out);
+        moved(loaded, context.after(Transition.HOLD, loaded.run, PreviousAttempt.SUSPENDED), null, out);
+        queue.store(place);
+    }
+
+    /** Notes whether an executing run waits for a command. */
+    public void lend(String run, boolean lends, Out out) {
+        if (turns.find(run) instanceof Place place) {
+            dispatcher.lend(place, lends, out);
+        }
+    }
+
     // --- leaving
 
     /** Ends all waits of a step. */
@@ -221,17 +245,28 @@ public final class Runs {
 
     /** Schedules a run's next attempt. */
     public void retry(LoadedRun loaded, RunRecord run, Refused error, Instant at, Instant now, Out out) {
-        var next = context.after(Transition.BACK_OFF, run)
-                .until(RunState.RETRYING, at)
-                .withError(error);
-        moved(loaded, next, null, out);
-        timer(next, out);
-        if (isInOrder(next)) {
-            unload(loaded, now, out);
-            keep(next.id());
-        } else {
+        var next = context.after(Transition.BACK_OFF, run).withError(error);
+        boolean keepsTurn = context.model().ruleOf(next) instanceof RuleModel rule
+                && order.keepsTurnInRetry(ListedRun.of(next), rule);
+        moved(loaded, backingOff(next, at, keepsTurn ? now.plus(LONGEST_TURN_TIMER) : at), null, out);
+        timer(loaded.run, out);
+        if (!keepsTurn) {
             leave(loaded, Status.RETRYING, now, out);
+            return;
         }
+        unload(loaded, now, out);
+        keep(next.id());
+        lend(next.id(), false, out);
+        if (table.has(next.id())) {
+            passes.left(next, Status.RETRYING, now, out);
+        }
+    }
+
+    /** Returns a run that is retried at a time, and whose timer is due no later than another. */
+    public static RunRecord backingOff(RunRecord run, Instant at, Instant latestTimer) {
+        boolean isFar = at.isAfter(latestTimer);
+        return run.until(RunState.RETRYING, isFar ? latestTimer : at)
+                .following(run.release().retrying(isFar ? at : null), run.fingerprint());
     }
 
     /**
@@ -275,10 +310,5 @@ public final class Runs {
     public void unblock() {
         blocked.forEach(reads::answered);
         blocked.clear();
-    }
-
-    private boolean isInOrder(RunRecord run) {
-        var rule = context.model().ruleOf(run);
-        return rule != null && rule.options().inOrder() && run.row() == null && !table.has(run.id());
     }
 }

@@ -1,19 +1,25 @@
 package kontor.kernel.shard.scheduling;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import kontor.kernel.flow.Pass;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.VerbModel;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.kernel.shard.core.ShardContext;
 import kontor.kernel.shard.gates.PassTable;
 import kontor.kernel.shard.gates.Passes;
+import kontor.kernel.shard.scheduling.TurnQueue.Claim;
 import kontor.kernel.shard.scheduling.Turns.Lane;
+import kontor.kernel.shard.scheduling.Turns.Mailbox;
 import kontor.kernel.shard.scheduling.Turns.Place;
 import kontor.kernel.shard.scheduling.Turns.Stage;
 import org.jspecify.annotations.Nullable;
 
-/** Gives each run its place among those of its rule and subject: when it arrives, continues or is recovered. */
+/** Gives each run its place among those with which it takes turns for its subject: when it arrives, continues or is recovered. */
 public final class TurnOrder {
     private final ShardContext context;
     private final Turns turns;
@@ -35,28 +41,100 @@ public final class TurnOrder {
                 && !rule.options().parallel();
     }
 
-    /** Returns the place of a run. One that has none joins the end of its lane. */
-    Place placeOf(RunRecord run) {
-        return turns.find(run.id()) instanceof Place place
-                ? place
-                : join(run.id(), run.rule(), run.subject(), run.startedAt(), takesTurns(run));
+    /** Whether a run takes turns with those of other rules. */
+    boolean sharesTurns(RunRecord run) {
+        return run.row() == null && sharing(run.rule()) != null;
     }
 
-    private Place join(String run, String rule, String subject, Instant accepted, boolean takesTurns) {
-        return turns.join(run, context.model().firstNameOf(rule), subject, accepted, takesTurns);
+    // A retained release does not say to which business its rules belong.
+    private @Nullable RuleModel sharing(String rule) {
+        return context.model().rule(rule) instanceof RuleModel known && known.sharesTurns() ? known : null;
+    }
+
+    private @Nullable Mailbox mailboxOf(String rule, String subject) {
+        return sharing(rule) instanceof RuleModel known ? new Mailbox(known.business(), subject) : null;
+    }
+
+    /** Returns a value that is equal for the runs that take turns with each other. */
+    public Object keyOf(ListedRun run) {
+        return Objects.requireNonNullElse(
+                mailboxOf(run.rule(), run.subject()), List.of(context.model().firstNameOf(run.rule()), run.subject()));
+    }
+
+    /** Returns the place of a run. One that has none joins the end of its order. */
+    Place placeOf(RunRecord run) {
+        if (turns.find(run.id()) instanceof Place place) {
+            return place;
+        }
+        var claim = sharesTurns(run) ? claimOf(ListedRun.of(run)) : Claim.PLAIN;
+        return join(run.id(), run.rule(), run.subject(), run.startedAt(), takesTurns(run) ? claim : null);
+    }
+
+    private Claim claimOf(ListedRun run) {
+        var rule = sharing(run.rule());
+        if (rule == null) {
+            return Claim.PLAIN;
+        }
+        boolean isCommand = run.isFromRun()
+                && rule.listens() instanceof RuleModel.Listens.To to
+                && to.answers()
+                && context.model().verb(to.type()) instanceof VerbModel verb
+                && verb.kind() == VerbModel.Kind.COMMAND;
+        return new Claim(run.message(), isCommand, rule.options().inOrder() ? rule.name() : null);
+    }
+
+    /** The claim is null for a run that takes no turns. */
+    private Place join(String run, String rule, String subject, Instant accepted, @Nullable Claim claim) {
+        var place = turns.join(
+                run,
+                context.model().firstNameOf(rule),
+                subject,
+                accepted,
+                mailboxOf(rule, subject),
+                Objects.requireNonNullElse(claim, Claim.PLAIN));
+        if (claim != null && mayHoldPermits(run, rule)) {
+            place.lane.order.grant(place);
+        } else if (claim != null) {
+            place.lane.order.add(place);
+        }
+        return place;
+    }
+
+    // The run that has the turn may be waiting for them at a gate.
+    private boolean mayHoldPermits(String run, String rule) {
+        return table.of(run) instanceof Pass pass
+                && !pass.entered().isEmpty()
+                && sharing(rule) instanceof RuleModel known
+                && !known.flow().limits().isEmpty();
+    }
+
+    /** Whether a run keeps its shared turn while it waits at a gate. Behind an exclusive run, that could last for months. */
+    boolean keepsTurnAtGate(String rule) {
+        return sharing(rule) instanceof RuleModel known
+                && !known.flow().exclusive()
+                && !known.flow().limits().isEmpty();
+    }
+
+    /** Whether a run keeps its turn while it pauses before its next attempt. A later message may create an entity that it lacks. */
+    boolean keepsTurnInRetry(ListedRun run, @Nullable RuleModel rule) {
+        if (run.isRow()) {
+            return false;
+        }
+        return sharing(run.rule()) != null && !run.lacksEntity()
+                || (!table.has(run.id()) && (rule == null || rule.options().inOrder()));
     }
 
     public boolean isTurnTaken(String rule, String subject) {
-        return laneOf(rule, subject) instanceof Lane lane && !lane.order.isEmpty();
+        return turns.orderOf(context.model().firstNameOf(rule), subject, mailboxOf(rule, subject))
+                        instanceof TurnQueue<Place> order
+                && order.isTaken();
     }
 
     /** Whether runs of its lane were queued before their rule had gates, and must reach these first. */
     boolean anyBeforeGates(RunRecord run) {
-        return turns.queued() > 0 && laneOf(run.rule(), run.subject()) instanceof Lane lane && lane.beforeGates > 0;
-    }
-
-    private @Nullable Lane laneOf(String rule, String subject) {
-        return turns.rule(context.model().firstNameOf(rule)).lanes.get(subject);
+        return turns.queued() > 0
+                && turns.rule(context.model().firstNameOf(run.rule())).lanes.get(run.subject()) instanceof Lane lane
+                && lane.beforeGates > 0;
     }
 
     /** Returns since when a stored run that continues has waited for a turn which it had given up; null if it has its turn, or never had it. */
@@ -69,7 +147,7 @@ public final class TurnOrder {
             return goesAhead(stored) ? null : stored.startedAt();
         }
         var since = stored.state() == RunState.RUNNING ? stored.wakeAt() : now;
-        return !table.has(stored.id()) && isBehindAnother(stored) ? since : null;
+        return (!table.has(stored.id()) || sharesTurns(stored)) && isBehindAnother(stored) ? since : null;
     }
 
     private boolean isBehindAnother(RunRecord run) {
@@ -83,25 +161,40 @@ public final class TurnOrder {
     private boolean goesAhead(RunRecord run) {
         var place = placeOf(run);
         place.isRetry = true;
-        var order = place.lane.order;
-        var head = order.getFirst();
-        boolean isHeadLater = isLater(head, place);
-        if (isHeadLater && head.isUntouched && head.stage == Stage.READY) {
-            order.addFirst(place);
-            queue.store(head);
+        if (place.hasTurn()) {
             return true;
         }
-        var earlier = order.stream()
-                .takeWhile(one -> one != place && (one == head || !isLater(one, place)))
+        var order = place.lane.order;
+        var holders = order.holders();
+        if (holders.stream().allMatch(one -> isLater(one, place) && one.isUntouched && one.stage == Stage.READY)) {
+            holders.reversed().forEach(order::putFirst);
+            order.grant(place);
+            holders.forEach(queue::store);
+            return true;
+        }
+        var earlier = order.waiting()
+                .takeWhile(one -> one != place && !isLater(one, place))
                 .toList();
-        order.addFirst(place);
-        earlier.reversed().forEach(order::addFirst);
-        return !isHeadLater;
+        order.putFirst(place);
+        earlier.reversed().forEach(order::putFirst);
+        return holders.stream().noneMatch(one -> isLater(one, place));
     }
 
     // Retries keep the order in which they were requested: the runs of one batch of messages have the same time.
     private static boolean isLater(Place one, Place retry) {
         return !one.isRetry && !one.accepted.isBefore(retry.accepted);
+    }
+
+    /** Restores, after a crash, the shared turns of the runs that wait at gates. They had these before all runs that are restored later. */
+    public void restoreAtGates(Instant now) {
+        for (var pass : table.all()) {
+            if ((pass.status() == Pass.Status.QUEUED || pass.status() == Pass.Status.ADMITTED)
+                    && keepsTurnAtGate(pass.rule())
+                    && !pass.route().isEmpty()
+                    && pass.route().getFirst().gate().isTurn()) {
+                join(pass.run(), pass.rule(), pass.route().getFirst().gate().key(), now, Claim.PLAIN).lends = true;
+            }
+        }
     }
 
     /** Restores, after a crash, the place of a run that stays in the store. */
@@ -110,15 +203,18 @@ public final class TurnOrder {
         if (run.state() == RunState.RUNNING || run.state() == RunState.BLOCKED) {
             boolean takesTurns =
                     !run.isRow() && (rule == null || !rule.options().parallel());
-            var place = join(run.id(), run.rule(), run.subject(), run.startedAt(), takesTurns);
+            var place = restored(run, takesTurns);
             place.isPastGates = table.has(run.id());
             place.isUntouched = run.hasNotBegun();
             queue.store(place);
-        } else if (run.state() == RunState.RETRYING
-                && !run.isRow()
-                && !table.has(run.id())
-                && (rule == null || rule.options().inOrder())) {
-            join(run.id(), run.rule(), run.subject(), run.startedAt(), true).isPastGates = true;
+        } else if (run.state() == RunState.RETRYING && keepsTurnInRetry(run, rule)) {
+            restored(run, true).isPastGates = sharing(run.rule()) == null;
         }
+    }
+
+    private Place restored(ListedRun run, boolean takesTurns) {
+        return turns.find(run.id()) instanceof Place place
+                ? place
+                : join(run.id(), run.rule(), run.subject(), run.startedAt(), takesTurns ? claimOf(run) : null);
     }
 }

@@ -3,10 +3,8 @@ package kontor.kernel.shard.scheduling;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /** The places of the runs that execute or want to, by rule and subject, with their order and their use of memory. {@link RunQueue} moves them. */
@@ -76,8 +74,11 @@ public final class Turns {
     static final class Lane {
         final OfRule rule;
         final String subject;
-        /** The first has the turn. Parallel runs are not among them. */
-        final SequencedSet<Place> order = LinkedHashSet.newLinkedHashSet(1);
+        /** Parallel runs are not in it. It stays the same while the lane has runs, even if a release changes the rule's options. */
+        final TurnQueue<Place> order;
+
+        /** Null unless other rules share its order. */
+        final @Nullable Mailbox mailbox;
 
         int size;
         int active;
@@ -87,14 +88,16 @@ public final class Turns {
         long activeBytes;
         long waitingBytes;
 
-        private Lane(OfRule rule, String subject) {
+        private Lane(OfRule rule, String subject, @Nullable Mailbox mailbox, TurnQueue<Place> order) {
+            this.mailbox = mailbox;
+            this.order = order;
             this.rule = rule;
             this.subject = subject;
         }
     }
 
     /** One run. Its need, size and relation to the gates are counted, so they change only while it is {@link Stage#KEPT}. */
-    static final class Place {
+    static final class Place extends TurnQueue.Member {
         final String run;
         final Lane lane;
         final Instant accepted;
@@ -112,21 +115,22 @@ public final class Turns {
         /** Whether it is known to have taken no step, so that it loses nothing with its turn. */
         boolean isUntouched;
 
-        private Place(String run, Lane lane, Instant accepted) {
+        private Place(String run, Lane lane, Instant accepted, TurnQueue.Claim claim) {
+            super(claim);
             this.accepted = accepted;
             this.due = accepted;
             this.run = run;
             this.lane = lane;
         }
-
-        boolean hasTurn() {
-            return !lane.order.contains(this) || lane.order.getFirst() == this;
-        }
     }
+
+    /** The turns that the rules of a business share for a subject. */
+    record Mailbox(String business, String subject) {}
 
     private final RunMemory memory;
     private final Map<String, OfRule> rules = new HashMap<>();
     private final Map<String, Place> places = new HashMap<>();
+    private final Map<Mailbox, TurnQueue<Place>> shared = new HashMap<>();
     private int inMemory;
     private int queued;
 
@@ -161,24 +165,34 @@ public final class Turns {
         return queued;
     }
 
-    Place join(String run, String rule, String subject, Instant accepted, boolean takesTurns) {
-        var ofRule = rule(rule);
-        var place = new Place(run, ofRule.lanes.computeIfAbsent(subject, _ -> new Lane(ofRule, subject)), accepted);
-        places.put(run, place);
-        place.lane.size++;
-        if (takesTurns) {
-            place.lane.order.add(place);
+    /** Returns the order that a run of a rule would join; null if it would be the first. The mailbox is null unless the rule shares its turns. */
+    @Nullable
+    TurnQueue<Place> orderOf(String rule, String subject, @Nullable Mailbox mailbox) {
+        if (rule(rule).lanes.get(subject) instanceof Lane lane) {
+            return lane.order;
         }
-        return place;
+        return mailbox == null ? null : shared.get(mailbox);
     }
 
-    /** Takes a run out of its lane's order. Returns the run that gets the turn; null if none waits, or another still has it. */
-    @Nullable
-    Place giveUpTurn(Place place) {
-        var order = place.lane.order;
-        var wasFirst = !order.isEmpty() && order.getFirst() == place;
-        order.remove(place);
-        return wasFirst && !order.isEmpty() ? order.getFirst() : null;
+    /** Adds a run to its lane, but not to the lane's order. */
+    Place join(
+            String run,
+            String rule,
+            String subject,
+            Instant accepted,
+            @Nullable Mailbox mailbox,
+            TurnQueue.Claim claim) {
+        var ofRule = rule(rule);
+        var lane = ofRule.lanes.computeIfAbsent(subject, _ -> {
+            var order =
+                    mailbox == null ? new TurnQueue<Place>() : shared.computeIfAbsent(mailbox, _ -> new TurnQueue<>());
+            order.lanes++;
+            return new Lane(ofRule, subject, mailbox, order);
+        });
+        var place = new Place(run, lane, accepted, claim);
+        places.put(run, place);
+        lane.size++;
+        return place;
     }
 
     /** Removes a run that is kept, and is in no order. */
@@ -186,6 +200,9 @@ public final class Turns {
         places.remove(place.run);
         if (--place.lane.size == 0) {
             place.lane.rule.lanes.remove(place.lane.subject);
+            if (--place.lane.order.lanes == 0 && place.lane.mailbox != null) {
+                shared.remove(place.lane.mailbox);
+            }
         }
     }
 

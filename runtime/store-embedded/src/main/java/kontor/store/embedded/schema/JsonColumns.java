@@ -63,7 +63,7 @@ public final class JsonColumns {
 
     /** Returns only the release's id if all other components have their defaults. */
     public static String release(RunRelease release) {
-        var plain = release.moves().isEmpty() && release.stays() == null && release.forced() == 0;
+        var plain = release.equals(RunRelease.of(release.id()));
         return plain ? release.id() : write(release, RunRelease.class);
     }
 

@@ -1,4 +1,4 @@
-package kontor.connectors;
+package kontor.templates;
 
 import io.pebbletemplates.pebble.error.LoaderException;
 import io.pebbletemplates.pebble.loader.Loader;
@@ -32,10 +32,10 @@ final class TemplateFiles implements Loader<TemplateFiles.Source> {
 
     private final List<ClassLoader> businesses;
     private final @Nullable Path folder;
-    private final Templates.Decoder decoder;
+    private final MailTemplates.Decoder decoder;
     private final Map<String, URI> onClassPath = new ConcurrentHashMap<>();
 
-    TemplateFiles(List<ClassLoader> businesses, @Nullable Path folder, Templates.Decoder decoder) {
+    TemplateFiles(List<ClassLoader> businesses, @Nullable Path folder, MailTemplates.Decoder decoder) {
         this.decoder = decoder;
         this.businesses = List.copyOf(businesses);
         this.folder = folder == null ? null : folder.toAbsolutePath().normalize();

@@ -1,4 +1,4 @@
-package kontor.connectors;
+package kontor.templates;
 
 import io.pebbletemplates.pebble.error.PebbleException;
 import io.pebbletemplates.pebble.extension.core.RangeFunction;

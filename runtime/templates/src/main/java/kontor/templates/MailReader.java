@@ -1,4 +1,4 @@
-package kontor.connectors;
+package kontor.templates;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -1,0 +1,60 @@
+package kontor.kernel.lint;
+
+import java.util.Set;
+
+/** Tells what a call of the SDK does, by its name and its parameters. */
+final class SdkCalls {
+    static final String DO = "kontor/sdk/Do";
+    static final String DB = "kontor/sdk/Db";
+    static final String TRANSACTION = DB + "$Transaction";
+
+    private static final Set<String> WAITS = Set.of(
+            "kontor/sdk/Do.sleep",
+            "kontor/sdk/Do.sleepUntil",
+            "kontor/sdk/Do.next",
+            "kontor/sdk/Users.decide",
+            "kontor/sdk/builtin/CheckoutLink.outcome");
+
+    private static final Set<String> CALLS = Set.of(
+            "kontor/sdk/Do.step",
+            "kontor/sdk/Api.fetch",
+            "kontor/sdk/Ai.generate",
+            "kontor/sdk/Ai.embed",
+            "kontor/sdk/AiAgent.ask");
+
+    private static final Set<String> TIMES = Set.of("now", "in", "ago");
+    private static final Set<String> BRANCHING = Set.of("all", "first", "each");
+
+    private SdkCalls() {}
+
+    /** Whether it sleeps, or waits for an event. */
+    static boolean waits(MethodKey call) {
+        return WAITS.contains(call.owner() + "." + call.name());
+    }
+
+    /** Whether it works outside the node, and may therefore fail the attempt. Slack's send is a message. */
+    static boolean callsOutside(MethodKey call) {
+        var owner = call.owner();
+        return CALLS.contains(owner + "." + call.name())
+                || (owner.startsWith("kontor/sdk/api/") && owner.endsWith("Api") && !owner.endsWith("/SlackApi"));
+    }
+
+    static boolean sends(MethodKey call) {
+        return call.name().equals("send") && call.owner().startsWith("kontor/sdk/");
+    }
+
+    static boolean branches(MethodKey call) {
+        return call.owner().equals(DO) && BRANCHING.contains(call.name());
+    }
+
+    /** Whether it waits for a command, for branches or for rows. */
+    static boolean waitsForRuns(MethodKey call) {
+        return branches(call) || (sends(call) && call.descriptor().startsWith("(Lkontor/sdk/words/Command;"));
+    }
+
+    static boolean readsTime(MethodKey call) {
+        return call.owner().startsWith("kontor/sdk/")
+                && ((call.owner().equals(DO) && TIMES.contains(call.name()))
+                        || call.descriptor().matches("\\(.*Lkontor/sdk/CalendarPeriod;.*\\).*"));
+    }
+}

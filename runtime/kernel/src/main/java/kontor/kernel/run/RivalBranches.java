@@ -1,0 +1,165 @@
+package kontor.kernel.run;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome.Done;
+import kontor.kernel.port.Store.Waiting;
+import kontor.kernel.run.replay.Steps;
+import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.where.WaitQueries;
+import kontor.kernel.where.Wanted;
+import kontor.sdk.spi.Backoff;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the earliest event win among the branches of a {@code first}. A branch whose event had arrived before the call waits while a sibling has
+ * an earlier one, and is usually stopped meanwhile. It only delays the branch, so it needs no step.
+ */
+final class RivalBranches {
+    private static final Backoff PAUSES = Backoff.ofMillis(2, 500);
+
+    /** After these, which take about half a minute, a branch gives up its thread for a while. */
+    private static final int MAX_LOOKS = 64;
+
+    /** A stamp may be slightly ahead of the clock. */
+    private static final Duration SKEW = Duration.ofSeconds(1);
+
+    private final Ticket ticket;
+    private final RunHost host;
+    private final Steps steps;
+
+    /** How a sibling stands to this branch, from the weakest claim to the strongest. */
+    private enum Claim {
+        NONE,
+        /** It has not begun yet, or has its result and is about to stop this branch. Neither lasts long. */
+        BRIEF,
+        /** It is at work on an earlier event. */
+        EARLIER
+    }
+
+    RivalBranches(Ticket ticket, RunHost host, Steps steps) {
+        this.ticket = ticket;
+        this.host = host;
+        this.steps = steps;
+    }
+
+    /** Returns when no sibling has an earlier event than the one that has just ended a wait, or when this branch is stopped. */
+    void yieldToEarlier(JsonNode found) {
+        var call = steps.levels().ownCall();
+        var journal = steps.journal();
+        if (call == null
+                || !StepKind.FIRST.is(call)
+                || !host.hasStore()
+                || journal.recordedAt(journal.next()) != null
+                || journal.compensations().isCompensating()
+                || acceptedOf(found).isAfter(call.startedAt().plus(SKEW))) {
+            return;
+        }
+        for (int looks = 1; !host.isStopping() && !ticket.run().isCancelling(); looks++) {
+            var claim = strongestClaim(call, acceptedOf(found));
+            if (claim == Claim.NONE || (claim == Claim.BRIEF && looks >= MAX_LOOKS)) {
+                return;
+            }
+            if (looks >= MAX_LOOKS) {
+                journal.finish(
+                        new RunHost.End.Unreachable("another branch of its first(...) is at work on an earlier event"));
+            }
+            host.pause(PAUSES.pause(looks));
+            journal.checkpoint();
+        }
+    }
+
+    private Claim strongestClaim(StepRecord call, Instant own) {
+        var parent = EachPage.parentOf(ticket.run());
+        var plan = BranchPlan.of(call);
+        int self = Integer.parseInt(Objects.requireNonNull(ticket.run().row()));
+        var strongest = Claim.NONE;
+        for (int item = 0; item < plan.count() && strongest != Claim.EARLIER; item++) {
+            if (item != self) {
+                var sibling = sibling(EachPage.id(parent, call.index(), item));
+                if (sibling == null && item >= plan.atOnce()) {
+                    break;
+                }
+                // Of two branches with the same event, the first in the list wins.
+                var claim = sibling == null ? Claim.BRIEF : claimOf(sibling, item < self ? own.plusNanos(1) : own);
+                strongest = claim.compareTo(strongest) > 0 ? claim : strongest;
+            }
+        }
+        return strongest;
+    }
+
+    private @Nullable ActiveRun sibling(String page) {
+        return host.await(host.store().message(Message.RUNS, page)).stream()
+                .flatMap(logged -> logged.runs().stream())
+                .findFirst()
+                .flatMap(run -> host.await(host.store().parked(run.id())))
+                .orElse(null);
+    }
+
+    private Claim claimOf(ActiveRun sibling, Instant before) {
+        var run = sibling.run();
+        var taken = StepKind.taken(sibling.steps());
+        var wait =
+                taken.reversed().stream().filter(StepKind.NEXT::is).findFirst().orElse(null);
+        if (wait == null) {
+            boolean isBeginning =
+                    run.state() == RunState.RUNNING && taken.stream().noneMatch(step -> step.outcome() == null);
+            return isBeginning ? Claim.BRIEF : Claim.NONE;
+        }
+        if (!(wait.outcome() instanceof Done(var found))) {
+            return !run.state().ended() && hasEarlierMatch(wait, taken, before) ? Claim.EARLIER : Claim.NONE;
+        }
+        if (found.isNull() || !acceptedOf(found).isBefore(before)) {
+            return Claim.NONE;
+        }
+        if (run.state() == RunState.COMPLETED || run.awaitsParent()) {
+            return Claim.BRIEF;
+        }
+        return run.state() == RunState.RUNNING || run.state() == RunState.WAITING ? Claim.EARLIER : Claim.NONE;
+    }
+
+    // Its own search may not have ended yet.
+    private boolean hasEarlierMatch(StepRecord wait, List<StepRecord> taken, Instant before) {
+        var wanted = new ArrayList<Map.Entry<String, JsonNode>>(List.of(Map.entry(wait.target(), wait.request())));
+        wait.request()
+                .path(WaitKey.UNLESS)
+                .forEach(one -> wanted.add(Map.entry(one.get("type").asText(), one)));
+        for (var one : wanted) {
+            var where = new TreeMap<>(WaitKey.where(one.getValue()));
+            var seen = steps.seen()
+            .new Wait(one.getKey(), where, steps.levels().origin().accepted());
+            for (var step : taken) {
+                if (StepKind.NEXT.is(step) && step.outcome() instanceof Done(var found) && !found.isNull()) {
+                    seen.passOver(found.get("id").asText(), acceptedOf(found));
+                }
+            }
+            var position = seen.position();
+            var match = new WaitQueries(host.model(), host.store())
+                    .arrived(new Waiting(
+                            ticket.run().id(),
+                            wait.index(),
+                            ticket.run().shard(),
+                            Wanted.of(where, position.seen()),
+                            position.since(),
+                            one.getKey()));
+            if (host.await(match)
+                    .filter(message -> message.accepted().isBefore(before))
+                    .isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Instant acceptedOf(JsonNode found) {
+        return Instant.parse(found.get("accepted").asText());
+    }
+}

@@ -1,0 +1,93 @@
+package kontor.kernel.run.replay;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import kontor.kernel.message.Message;
+import kontor.kernel.run.RunHost;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.Ticket;
+import kontor.sdk.Rule.Guarantee;
+
+/**
+ * The time that a rule sees. A step that the shard ends moves it. After other waits, the next {@code now()} reads the clock as a step.
+ *
+ * <p>Whether that step is taken follows from the run's record alone. An attempt that decided otherwise than an interrupted one would give
+ * another index to an unrecorded write, and so repeat it.
+ */
+public final class RunTime {
+    /** The target of the steps that {@code now()} takes. */
+    public static final String PRESENT = "now";
+
+    /** A shorter wait in a queue is not worth a step. */
+    private static final Duration NOTICEABLE = Duration.ofSeconds(1);
+
+    private final Ticket ticket;
+    private final RunHost host;
+    private final RunJournal journal;
+    private final Instant start;
+    private Instant now;
+    private boolean keepsTick;
+    private boolean hasWaited;
+
+    RunTime(Ticket ticket, RunHost host, EachLevels levels, RunJournal journal) {
+        this.ticket = ticket;
+        this.host = host;
+        this.journal = journal;
+        this.start = levels.startedAt();
+        this.now = start;
+        this.keepsTick = levels.message().source().equals(Message.SCHEDULES);
+    }
+
+    Instant start() {
+        return start;
+    }
+
+    Instant now() {
+        return now;
+    }
+
+    /** Notes a wait whose end the run does not learn from a step: for a command, or for its own start as a branch or row. */
+    void waited() {
+        hasWaited = ticket.run().release().guarantees().movesTimeAfterWaits();
+    }
+
+    /** Notes the end of a step for which the run was suspended. */
+    void woke(StepKind kind, Instant at) {
+        keepsTick &= kind != StepKind.SLEEP && kind != StepKind.NEXT;
+        if (!(keepsTick && ticket.run().has(Guarantee.CURRENT_TIME))) {
+            now = at.isBefore(now) ? now : at;
+        }
+        hasWaited = false;
+    }
+
+    void set(Instant clock) {
+        now = clock;
+        hasWaited = false;
+    }
+
+    /** Returns the value for a new step. It is never before the attempt's start, so one step is enough even if the clock has gone back. */
+    Instant present() {
+        return Collections.max(List.of(
+                now,
+                host.clock(),
+                Objects.requireNonNullElse(ticket.run().release().resumedAt(), now)));
+    }
+
+    /** Whether {@code now()} takes a step at this point. */
+    boolean needsStep() {
+        if (journal.isCollecting() || journal.recordedAt(journal.next()) != null) {
+            return !journal.isCollecting() && !journal.continuesOtherThan(StepKind.CLOCK, PRESENT);
+        }
+        return host.precedent().readsClock(journal.next(), isOutdated() && journal.mayInsertStep());
+    }
+
+    private boolean isOutdated() {
+        return !keepsTick
+                && (hasWaited
+                        || (ticket.run().release().resumedAt() instanceof Instant resumed
+                                && !resumed.isBefore(now.plus(NOTICEABLE))));
+    }
+}

@@ -1,0 +1,162 @@
+package kontor.kernel.run.step;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import kontor.kernel.entity.Entities;
+import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.entity.EntityCommand.Expect;
+import kontor.kernel.entity.EntityCommand.FieldChange;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.run.RunHost;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.Ticket;
+import kontor.kernel.run.replay.Steps;
+import kontor.kernel.run.replay.Values;
+import kontor.sdk.Db;
+import kontor.sdk.KontorException;
+import kontor.sdk.Rule.Guarantee;
+import kontor.sdk.spi.Code;
+import kontor.sdk.spi.TransactionWrites;
+import kontor.sdk.words.Change;
+import kontor.sdk.words.Where;
+import org.jspecify.annotations.Nullable;
+
+/** The writes of {@code db}, each checked against what the run has read. docs/internals/transactions.md describes how. */
+public final class CheckedWrites {
+    private final Steps steps;
+    private final EntitySteps entities;
+    private final ReservedReads reserved;
+    private final ReadValues reads;
+    private final Conflicts conflicts;
+    private final Supplier<TransactionSteps> transactions;
+
+    public CheckedWrites(
+            Ticket ticket, RuleModel rule, RunHost host, Steps steps, EntitySteps entities, ReservedReads reserved) {
+        this.steps = steps;
+        this.entities = entities;
+        this.reserved = reserved;
+        this.reads = new ReadValues(rule, steps);
+        this.conflicts = new Conflicts(host, steps, reads, reserved);
+        this.transactions = () -> new TransactionSteps(ticket, host, steps, entities, reads, reserved, conflicts);
+    }
+
+    // --- reads
+
+    /** Notes an entity that the current step has read, in the names of the running code, and returns it. */
+    public JsonNode read(NounModel noun, JsonNode state) {
+        if (steps.has(Guarantee.NO_LOST_UPDATES) && state instanceof ObjectNode row) {
+            reads.read(new EntityKey(noun, row.path("id").asText()), row);
+        }
+        return state;
+    }
+
+    /** Notes that the current step has not found an entity. */
+    public void missed(NounModel noun, String id) {
+        if (steps.has(Guarantee.NO_LOST_UPDATES)) {
+            reads.read(new EntityKey(noun, id), null);
+        }
+    }
+
+    // --- writes
+
+    public JsonNode create(NounModel noun, JsonNode entity) {
+        var state = entities.state(noun, entity);
+        return write(StepKind.CREATE, keyOf(noun, state), state, new EntityCommand.Create(state), null);
+    }
+
+    public JsonNode put(NounModel noun, JsonNode entity) {
+        var state = entities.state(noun, entity);
+        var key = keyOf(noun, state);
+        var command = new EntityCommand.Put(state);
+        return write(StepKind.UPSERT, key, state, command, reads.of(key, command));
+    }
+
+    private static EntityKey keyOf(NounModel noun, ObjectNode state) {
+        return new EntityKey(noun, state.get("id").asText());
+    }
+
+    public JsonNode update(NounModel noun, String id, List<? extends Change<?>> changes, boolean create) {
+        var key = new EntityKey(noun, id);
+        var request = EntitySteps.json(changes);
+        var command = new EntityCommand.Update(FieldChange.in(request), create);
+        return write(create ? StepKind.UPSERT : StepKind.UPDATE, key, request, command, reads.of(key, command));
+    }
+
+    public void delete(NounModel noun, String id) {
+        write(StepKind.DELETE, new EntityKey(noun, id), Json.of(null), new EntityCommand.Delete(), null);
+    }
+
+    /** Returns the entity after the changes, or JSON null if it does not exist or does not meet the condition. */
+    public JsonNode tryUpdate(NounModel noun, String id, Where<?> where, List<? extends Change<?>> changes) {
+        var after = entities.tryUpdate(noun, id, where, changes);
+        if (!after.isNull()) {
+            reads.written(
+                    new EntityKey(noun, id),
+                    new EntityCommand.Update(FieldChange.in(EntitySteps.json(changes)), false),
+                    after);
+        }
+        return after;
+    }
+
+    public Db.Committed atomically(Consumer<TransactionWrites> body) {
+        return transactions.get().atomically(body);
+    }
+
+    /** Reads an entity, and sets the fields that a function of it changes. */
+    public JsonNode modify(NounModel noun, String id, UnaryOperator<JsonNode> function) {
+        var key = new EntityKey(noun, id);
+        var _ = steps.present();
+        var before = (ObjectNode) steps.entity(noun, entities.get(noun, id));
+        reads.read(key, before);
+        var request = Json.list();
+        steps.journal().collect("modify", () -> {
+            var after = function.apply(before);
+            if (!after.path("id").asText().equals(id)) {
+                throw new KontorException(
+                        Code.VALUE_MISFIT,
+                        "the function of db.modify(...) has returned "
+                                + (after.isNull()
+                                        ? "null"
+                                        : "the id '" + after.path("id").asText() + "'") + " for " + noun.name() + " '"
+                                + id + "'; expected the entity with its own id");
+            }
+            Entities.difference(noun, before, entities.state(noun, after))
+                    .forEachEntry((field, value) -> request.addObject()
+                            .put("field", field)
+                            .put("kind", Json.wireName(Change.Kind.SET))
+                            .set("value", value));
+        });
+        return request.isEmpty()
+                ? before
+                : write(
+                        StepKind.UPDATE,
+                        key,
+                        request,
+                        new EntityCommand.Update(FieldChange.in(request), false),
+                        reads.whole(key));
+    }
+
+    private JsonNode write(
+            StepKind kind, EntityKey entity, JsonNode request, EntityCommand command, @Nullable Expect expected) {
+        var outcome = expected != null && reserved.holds(entity)
+                ? transactions.get().commitAlone(kind, entity, request, command, expected)
+                : steps.effect(kind, entity.target(), request, (step, hash) -> {
+                    var answer = entities.write(entity, conflicts.guarded(entity, expected, command), step, hash);
+                    return expected != null
+                                    && answer instanceof Outcome.Refused refused
+                                    && Code.LOST_UPDATE.is(refused.code())
+                            ? conflicts.resolve(entity, expected, refused.detail(), List.of(entity))
+                            : answer;
+                });
+        var after = Values.done(outcome);
+        reads.written(entity, command, after);
+        return after;
+    }
+}

@@ -1,0 +1,108 @@
+package kontor.kernel.run.step;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.entity.EntityCommand.Expect;
+import kontor.kernel.entity.EntityCommand.FieldChange;
+import kontor.kernel.model.DataUse;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.Translation;
+import kontor.kernel.run.replay.Steps;
+import kontor.sdk.Rule.Guarantee;
+import kontor.sdk.words.Change;
+import org.jspecify.annotations.Nullable;
+
+/** The state in which a run has last read each entity. A replay collects it again, so nothing is stored. All names are those of the running code. */
+final class ReadValues {
+    private final RuleModel rule;
+    private final Steps steps;
+    private final Map<EntityKey, Read> byEntity = new HashMap<>();
+
+    /** A state, which is null if the entity did not exist, and the step that has read it. */
+    private record Read(@Nullable ObjectNode state, int step) {}
+
+    ReadValues(RuleModel rule, Steps steps) {
+        this.rule = rule;
+        this.steps = steps;
+    }
+
+    /** Notes the answer to the current step. */
+    void read(EntityKey entity, @Nullable ObjectNode state) {
+        byEntity.put(entity, new Read(state, steps.journal().index()));
+    }
+
+    /** Notes the run's own write, with which a later one must not conflict. It is no read of the other fields. */
+    void written(EntityKey entity, EntityCommand command, JsonNode after) {
+        var read = byEntity.isEmpty() ? null : byEntity.remove(entity);
+        if (read != null && Translation.value(entity.noun().shape(), after) instanceof ObjectNode state) {
+            var known = read.state() == null ? state : Json.object().<ObjectNode>setAll(read.state());
+            changes(entity.noun(), command).forEach(change -> known.set(change.field(), state.get(change.field())));
+            byEntity.put(entity, new Read(known, read.step()));
+        }
+    }
+
+    /** Returns the step that has last read an entity. */
+    int stepOf(EntityKey entity) {
+        return Objects.requireNonNull(byEntity.get(entity)).step();
+    }
+
+    /** Returns the expectation that an entity which was read is unchanged in all its fields. */
+    Expect whole(EntityKey entity) {
+        return new Expect(Objects.requireNonNull(byEntity.get(entity)).state(), 0);
+    }
+
+    /** Returns the expectation that keeps a command from losing an update; null if it needs none. */
+    @Nullable
+    Expect of(EntityKey entity, EntityCommand command) {
+        var read = byEntity.isEmpty() || !steps.has(Guarantee.NO_LOST_UPDATES) ? null : byEntity.get(entity);
+        if (read == null) {
+            return null;
+        }
+        var fields = changes(entity.noun(), command)
+                .filter(change -> change.kind() == Change.Kind.SET || change.kind() == Change.Kind.CLEAR)
+                .map(FieldChange::field)
+                .filter(isReadByCode(entity.noun()))
+                .toList();
+        if (fields.isEmpty()) {
+            return null;
+        }
+        return new Expect(
+                read.state() == null
+                        ? null
+                        : Json.object().<ObjectNode>setAll(read.state()).retain(fields),
+                0);
+    }
+
+    // A field that the rule's class files do not even name is written by code that they do not show, such as that of a
+    // built-in rule.
+    private Predicate<String> isReadByCode(NounModel noun) {
+        var onlyWritten = steps.code().analysis().dataOf(rule.name()).in(noun.shape()).stream()
+                .filter(component -> !component.isRead())
+                .map(DataUse.Component::path)
+                .toList();
+        return field -> !onlyWritten.contains(field);
+    }
+
+    private static Stream<FieldChange> changes(NounModel noun, EntityCommand command) {
+        return switch (command) {
+            case EntityCommand.Update update -> update.changes().stream();
+            case EntityCommand.Put(var state) -> whole(noun, state);
+            case EntityCommand.Create(var state) -> whole(noun, state);
+            case EntityCommand.Sequence(var commands) -> commands.stream().flatMap(one -> changes(noun, one));
+            default -> Stream.empty();
+        };
+    }
+
+    private static Stream<FieldChange> whole(NounModel noun, ObjectNode state) {
+        return noun.fields().stream()
+                .map(field -> new FieldChange(field.name(), Change.Kind.SET, state.path(field.name())));
+    }
+}

@@ -1,0 +1,144 @@
+package kontor.kernel.shard.scheduling;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The order of the runs for one subject: those of one rule, or those of all rules of a business that share their turns. The runs of one message have
+ * the turn together. While all that have it wait for commands, they lend it to the commands of other runs, one at a time, because these may be the very
+ * ones that they wait for.
+ */
+final class TurnQueue<M extends TurnQueue.Member> {
+    private final List<M> holders = new ArrayList<>(1);
+    private final SequencedSet<M> waiting = LinkedHashSet.newLinkedHashSet(1);
+    private final SequencedSet<M> commands = LinkedHashSet.newLinkedHashSet(1);
+
+    /** How many lanes use it. */
+    int lanes;
+
+    /**
+     * What decides whether a run may pass others.
+     *
+     * @param message identifies its message; zero if it shares the turn with no other run
+     * @param isCommand whether another run waits for its answer, so that it may borrow the turn
+     * @param strictRule its rule, if no other run of that may pass it while it lends its turn
+     */
+    record Claim(long message, boolean isCommand, @Nullable String strictRule) {
+        /** That of a run which takes turns only within its rule. */
+        static final Claim PLAIN = new Claim(0, false, null);
+    }
+
+    /** A run that may be in a queue. One that is in none needs no turn. */
+    static class Member {
+        final Claim claim;
+        boolean waits;
+        boolean lends;
+
+        Member(Claim claim) {
+            this.claim = claim;
+        }
+
+        boolean hasTurn() {
+            return !waits;
+        }
+    }
+
+    boolean isTaken() {
+        return !holders.isEmpty();
+    }
+
+    List<M> holders() {
+        return List.copyOf(holders);
+    }
+
+    /** Returns the runs that wait, in their order. */
+    Stream<M> waiting() {
+        return waiting.stream();
+    }
+
+    /** Adds a run at the end. It may get the turn at once, but no other run does. */
+    void add(M run) {
+        if (holders.isEmpty() || (waiting.isEmpty() && sharesMessage(run)) || mayBorrow(run)) {
+            grant(run);
+        } else {
+            enqueue(run, false);
+        }
+    }
+
+    /** Gives a run the turn beside those that have it. */
+    void grant(M run) {
+        waiting.remove(run);
+        commands.remove(run);
+        run.waits = false;
+        holders.add(run);
+    }
+
+    private void enqueue(M run, boolean isFirst) {
+        run.waits = true;
+        for (var set : run.claim.isCommand() ? List.of(waiting, commands) : List.of(waiting)) {
+            if (isFirst) {
+                set.addFirst(run);
+            } else {
+                set.addLast(run);
+            }
+        }
+    }
+
+    /** Moves a run to the head of those that wait. One that has the turn gives it up, and another must be granted it. */
+    void putFirst(M run) {
+        holders.remove(run);
+        enqueue(run, true);
+    }
+
+    /** Takes a run out, and returns those that get the turn. */
+    List<M> remove(M run) {
+        waiting.remove(run);
+        commands.remove(run);
+        holders.remove(run);
+        run.waits = false;
+        return handOn();
+    }
+
+    /** Notes whether a run waits for a command or a permit, and returns those that get the turn. */
+    List<M> lend(M run, boolean lends) {
+        run.lends = lends;
+        return lends ? handOn() : List.of();
+    }
+
+    private List<M> handOn() {
+        if (waiting.isEmpty()) {
+            return List.of();
+        }
+        var granted = new ArrayList<M>();
+        while (!waiting.isEmpty() && (holders.isEmpty() || sharesMessage(waiting.getFirst()))) {
+            granted.add(waiting.getFirst());
+            grant(granted.getLast());
+        }
+        if (allLend()) {
+            commands.stream().filter(this::mayBorrow).findFirst().ifPresent(command -> {
+                granted.add(command);
+                grant(command);
+            });
+        }
+        return granted;
+    }
+
+    private boolean sharesMessage(M run) {
+        return run.claim.message() != 0 && holders.stream().allMatch(one -> one.claim.message() == run.claim.message());
+    }
+
+    private boolean allLend() {
+        return holders.stream().allMatch(one -> one.lends);
+    }
+
+    private boolean mayBorrow(M run) {
+        var rule = run.claim.strictRule();
+        return run.claim.isCommand()
+                && allLend()
+                && (rule == null || holders.stream().noneMatch(one -> rule.equals(one.claim.strictRule())));
+    }
+}

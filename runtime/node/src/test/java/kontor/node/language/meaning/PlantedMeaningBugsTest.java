@@ -1,0 +1,46 @@
+package kontor.node.language.meaning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import kontor.testkit.simulation.PlantedBug;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** {@link DrawnProgramsTest} finds wrong meanings, which no crash would show. */
+@Tag("slow")
+class PlantedMeaningBugsTest {
+    private static final String KERNEL = "../kernel/src/main/java/kontor/kernel/run/";
+
+    enum Bug {
+        THE_EVENT_OF_A_BRANCH_COUNTS_AGAIN(KERNEL + "step/BranchSteps", "steps.seen().addTo(result);", ""),
+        TIME_STANDS_STILL_DURING_A_COMMAND(
+                KERNEL + "replay/RunTime", "ticket.run().release().guarantees().movesTimeAfterWaits()", "false"),
+        THE_PARENT_OVERTAKES_A_STOPPED_BRANCH(
+                KERNEL + "step/BranchSteps", "steps.has(Guarantee.AWAIT_STOPPED_BRANCHES)", "false"),
+        A_LATER_EVENT_WINS(KERNEL + "WaitSteps", "steps.has(Guarantee.EARLIEST_EVENT_WINS)", "false"),
+        A_REHEARSAL_RECEIVES_AN_EARLIER_EVENT(
+                "../virtual/src/main/java/kontor/testkit/virtual/VirtualContext", "time.plusNanos(actions)", "time");
+
+        final String file;
+        final String right;
+        final String wrong;
+
+        Bug(String file, String right, String wrong) {
+            this.file = file;
+            this.right = right;
+            this.wrong = wrong;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Bug.class)
+    void aPlantedBugIsFound(Bug bug, @TempDir Path folder) throws Exception {
+        var found = new PlantedBug(Path.of(bug.file + ".java"), bug.right, bug.wrong)
+                .find(folder, DrawnProgramsTest.class, "rehearse", 0, DrawnProgramsTest.SEEDS);
+
+        assertThat(found).hasMessageStartingWith("only the first ");
+    }
+}
