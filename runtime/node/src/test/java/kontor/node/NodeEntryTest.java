@@ -45,4 +45,15 @@ class NodeEntryTest {
         assertThatThrownBy(() -> NodeEntry.requireUpgrade(indexed, List.of(EARLIER)))
                 .hasMessageContaining("this release has an @IndexedBy");
     }
+
+    @Test
+    void editionTwoIsRefusedBesideAMemberThatWouldIgnoreIt() {
+        var second = model(Choir.then("").edit("public final class", "@KontorEdition(2) public final class"));
+
+        assertThatThrownBy(() -> NodeEntry.requireUpgrade(second, List.of(CURRENT)))
+                .hasMessageContaining("a:1 runs a version of Kontor before 0.5.0");
+        assertThatCode(() -> NodeEntry.requireUpgrade(
+                        second, List.of(new Announcement("c:1", true, Map.of("editions", "known")))))
+                .doesNotThrowAnyException();
+    }
 }

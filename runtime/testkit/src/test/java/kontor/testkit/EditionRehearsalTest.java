@@ -10,6 +10,7 @@ import static kontor.sdk.Do.every;
 import static kontor.sdk.Do.hours;
 import static kontor.sdk.Do.messageTime;
 import static kontor.sdk.Do.minutes;
+import static kontor.sdk.Do.money;
 import static kontor.sdk.Do.newId;
 import static kontor.sdk.Do.next;
 import static kontor.sdk.Do.now;
@@ -19,6 +20,7 @@ import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.sleep;
 import static kontor.sdk.Do.step;
 import static kontor.sdk.Do.undo;
+import static kontor.sdk.Do.where;
 import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,6 +29,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -36,11 +39,13 @@ import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Retry;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.Email;
+import kontor.sdk.builtin.Payment;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Bell;
 import kontor.testkit.words.Mark;
 import kontor.testkit.words.Order;
 import kontor.testkit.words.Slot;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -229,6 +234,44 @@ class EditionRehearsalTest {
         assertThatThrownBy(() -> mailing(true, "greeting-ja", Map.of()).thenNothingUpdates($.Slot))
                 .hasMessageContaining("KON-4101");
         mailing(false, "greeting-ja", Map.of()).thenNothingFails();
+    }
+
+    private static Payment payment(String id, String account, @Nullable String currency) {
+        return new Payment(
+                id,
+                account,
+                null,
+                id,
+                money("10"),
+                Payment.Status.SUCCEEDED,
+                "pi_" + id,
+                null,
+                currency == null ? null : Currency.getInstance(currency));
+    }
+
+    private static Rehearsal summing(Task body) {
+        var payments = kontor.sdk.builtin.$.Payment;
+        return story(false, body)
+                .given(payments, payment("a", "ann", null))
+                .given(payments, payment("b", "ann", "EUR"))
+                .given(payments, payment("c", "ken", "JPY"))
+                .when($.Order.placed, ORDER);
+    }
+
+    @Test
+    void amountsAreAddedOnlyWithinOneCurrency() {
+        var payments = kontor.sdk.builtin.$.Payment;
+
+        summing(() -> db.sum(payments.amount, where())).thenFails("KON-2305");
+        summing(() -> db.sumBy(payments.amount, payments.status, where())).thenFails("KON-2305");
+        summing(() -> {
+                    note(db.sum(payments.amount, where(payments.account.is("ann")))
+                            .intValue());
+                    note(db.sumBy(payments.amount, payments.account, where())
+                            .get("ken")
+                            .intValue());
+                })
+                .then(world -> assertThat(notes(world)).containsExactlyInAnyOrder("20", "10"));
     }
 
     @KontorEdition(3)

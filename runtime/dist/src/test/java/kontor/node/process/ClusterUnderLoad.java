@@ -73,7 +73,7 @@ abstract class ClusterUnderLoad {
         this.folder = folder;
         businesses.addAll(List.of(moreBusinesses));
         businesses.add(BusinessJar.of(folder, Ledger.class));
-        businesses.add(Bank.SOURCES.jar(folder));
+        businesses.add(Bank.COMPUTING.jar(folder));
         cluster = ClusterProcesses.start(folder, store, count, businesses);
         clients = cluster.clients();
         reader = new HistoryReader(clients);

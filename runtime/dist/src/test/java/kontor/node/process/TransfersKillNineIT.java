@@ -25,7 +25,7 @@ class TransfersKillNineIT {
         System.err.println("TransfersKillNineIT seed " + seed);
         var random = new Random(seed);
         var conf = Files.writeString(folder.resolve("kontor.conf"), "");
-        var store = new BankStore(folder, Map.of("KONTOR_CONF", conf.toString()), List.of(Bank.SOURCES.jar(folder)));
+        var store = new BankStore(folder, Map.of("KONTOR_CONF", conf.toString()), List.of(Bank.COMPUTING.jar(folder)));
         var backups = new ArrayList<Path>();
         try (var node = NodeProcess.start(folder, store.businesses(), store.environment());
                 var clients = new Nodes(List.of(node.url()));

@@ -26,15 +26,20 @@ import kontor.node.change.Sources;
 /** Clients that transfer money among a few wallets, and one that keeps auditing the total. Each repeats a request until it has an answer. */
 public final class Bank implements AutoCloseable {
     /** The business that the nodes need for it. */
-    public static final Sources SOURCES =
-            Sources.of("bank", "Bank").type("bank.Wallet", """
+    public static final Sources SOURCES = Sources.of("bank", "Bank")
+            .type(
+                    "bank.Wallet",
+                    """
                     @Noun
                     public record Wallet(String id, @AtLeast(0) long cents) {
                         @Verb(reply = Sum.class) public record Transfer(@Subject String teller, String from, String to, long amount) {}
                         @Verb(reply = Sum.class) public record Audit(@Subject String teller, List<String> wallets) {}
                         public record Sum(long cents) {}
                     }
-                    """).type("bank.Bank", """
+                    """)
+            .type(
+                    "bank.Bank",
+                    """
                     public final class Bank implements Business {
                         final Rule transfer = on($.Wallet.transfer, order -> {
                             db.atomically(tx -> {
@@ -49,6 +54,16 @@ public final class Bank implements AutoCloseable {
                         });
                     }
                     """);
+
+    /** The same for nodes that all know checked writes. Two thirds of its transfers compute the new balances, and so meet conflicts. */
+    public static final Sources COMPUTING = SOURCES.edit("public final class", "@KontorEdition(2) public final class")
+            .edit(
+                    "$.Wallet.cents.minus(order.amount())",
+                    "order.amount() % 3 == 0 ? $.Wallet.cents.minus(order.amount())"
+                            + " : $.Wallet.cents.to((order.amount() % 3 == 1 ? tx.get($.Wallet, order.from()).cents() : before) - order.amount())")
+            .edit(
+                    "on($.Wallet.transfer, order -> {",
+                    "on($.Wallet.transfer, order -> { long before = db.get($.Wallet, order.from()).cents();");
 
     private static final List<String> WALLETS =
             IntStream.range(0, 20).mapToObj(i -> "w" + i).toList();

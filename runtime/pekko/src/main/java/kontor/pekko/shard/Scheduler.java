@@ -33,6 +33,9 @@ final class Scheduler extends AbstractActorWithTimers {
     /** The maximum sleep, which bounds how late a change of the clock is noticed. */
     private static final Duration MAX_SLEEP = Duration.ofSeconds(10);
 
+    /** A tick that is noticed only after the next one counts as missed. Few shards have a schedule, so they can look more often. */
+    private static final Duration MAX_SLEEP_BEFORE_ALARM = Duration.ofSeconds(1);
+
     private final int shard;
     private final NodeContext node;
     private final Consumer<ShardCommand> shardActor;
@@ -121,7 +124,7 @@ final class Scheduler extends AbstractActorWithTimers {
 
     private void plan() {
         var now = now();
-        var at = now.plus(MAX_SLEEP);
+        var at = now.plus(alarms.isEmpty() ? MAX_SLEEP : MAX_SLEEP_BEFORE_ALARM);
         var first = heap.peek();
         if (first != null && first.at().isBefore(at)) {
             at = first.at();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.IntStream;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Guarantees;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.Counted;
 import kontor.kernel.port.Store.RunBrief;
@@ -124,6 +125,16 @@ public interface OperationContract extends StoreUnderTest {
     }
 
     @Test
+    default void aRunKeepsItsGuaranteesAndTheirTimes() {
+        var release = RunRelease.of("new").with(Guarantees.ALL).resumed(at(2)).retrying(at(5_000));
+        var retrying = started(1, "r-1").following(release, "f").with(RunState.RETRYING, null, at(50), null, null);
+
+        record(3, 2, new ShardEvent.Moved(retrying));
+
+        assertThat(got(store().runsOf("new", null, null, 1, null)).items()).containsExactly(retrying);
+    }
+
+    @Test
     default void aSleepingRunMovesToAnotherReleaseAndIsStillDue() {
         var asleep = started(1, "r-1")
                 .following(RunRelease.of("old"), "f")
@@ -138,8 +149,7 @@ public interface OperationContract extends StoreUnderTest {
         assertThat(got(store().runsOf("old", null, null, 10, null)).items()).isEmpty();
         assertThat(got(store().runsOf("new", RunState.SLEEPING, null, 10, null)).items())
                 .containsExactly(moved);
-        assertThat(got(store().due(3, at(10), at(60))))
-                .singleElement()
-                .satisfies(due -> assertThat(due.run()).isEqualTo("r-1"));
+        assertThat(got(store().due(3, at(10), at(60)))).singleElement().satisfies(due -> assertThat(due.run())
+                .isEqualTo("r-1"));
     }
 }
