@@ -53,7 +53,8 @@ public final class Templates implements Renderer {
      * @param text the plain part
      * @param html the HTML part, null when the template has none
      */
-    public record Rendered(String subject, String text, @Nullable String html) {}
+    public record Rendered(
+            String subject, String text, @Nullable String html) {}
 
     /**
      * Renders a template. Refused with KON-4101 (no such template), KON-4102 (it uses a value that the data lacks), KON-4103 (it

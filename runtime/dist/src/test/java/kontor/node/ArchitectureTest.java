@@ -112,10 +112,13 @@ class ArchitectureTest {
     Stream<DynamicTest> everyModuleHasCodeThatTheseTestsSee() {
         return ARROWS.keySet().stream()
                 .sorted()
-                .map(module -> DynamicTest.dynamicTest(module, () -> assertThat(kontor)
-                        .as("classes of %s on the class path of runtime/dist", module)
-                        .anyMatch(type -> resideInAPackage(module + "..").test(type)
-                                && !type.getSimpleName().equals("package-info"))));
+                .map(module -> DynamicTest.dynamicTest(
+                        module,
+                        () -> assertThat(kontor)
+                                .as("classes of %s on the class path of runtime/dist", module)
+                                .anyMatch(
+                                        type -> resideInAPackage(module + "..").test(type)
+                                                && !type.getSimpleName().equals("package-info"))));
     }
 
     @TestFactory

@@ -20,8 +20,7 @@ class BillingBoundaryTest {
 
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?\\*/|(?m)^ *//[^\\n]*");
 
-    private static final String KNOWN =
-            """
+    private static final String KNOWN = """
             AddedComponents Admission BillingWrites BuiltInRows CheckoutWords Entities Flow HttpWrite Impersonal
             IssuedInvoices JournalName MethodKey Model Names NumberingWords PaymentWrites ReconciliationWords SdkCalls StripeCheckout
             StripeRecords WaitScan WaitSteps

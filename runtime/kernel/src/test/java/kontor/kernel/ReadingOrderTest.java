@@ -65,8 +65,7 @@ class ReadingOrderTest {
      * Each file that names one of a higher package, and the files that it names. Nearly all are released types, which stay
      * in their packages: above all the stored values, which lie beside the code that makes them.
      */
-    private static final String UPWARD =
-            """
+    private static final String UPWARD = """
             model.AuthorsWhen > message.Message
             model.Json > message.Refusal
             model.Model > message.Message personal.PersonalData run.RunRecord

@@ -67,6 +67,7 @@ class NodeSerializerTest {
             ShardCommand.Transact.class,
             ShardCommand.Reserved.class,
             ShardCommand.Extended.class,
+            ShardCommand.WaitsFound.class,
             ShardCommand.Applied.class,
             ShardCommand.Append.class,
             ShardCommand.Sync.class,
@@ -377,9 +378,11 @@ class NodeSerializerTest {
         }
         var portions = FrameBatches.ofMessages(messages);
         assertThat(portions.stream().flatMap(List::stream)).containsExactlyElementsOf(messages);
-        assertThat(portions).hasSizeBetween(4, 15).allSatisfy(portion -> assertThat(
-                        serializer.toBinary(new Routed.Submit(1, portion, Duration.ZERO, system.<Object>deadLetters())))
-                .hasSizeLessThan((int) (2 * Limits.FRAME_BATCH)));
+        assertThat(portions)
+                .hasSizeBetween(4, 15)
+                .allSatisfy(portion -> assertThat(serializer.toBinary(
+                                new Routed.Submit(1, portion, Duration.ZERO, system.<Object>deadLetters())))
+                        .hasSizeLessThan((int) (2 * Limits.FRAME_BATCH)));
     }
 
     @Test

@@ -57,7 +57,8 @@ public final class MailTemplates {
     }
 
     /** The HTML part is null if the template has none. */
-    public record Rendered(String subject, String text, @Nullable String html) {}
+    public record Rendered(
+            String subject, String text, @Nullable String html) {}
 
     private static PebbleEngine engine(TemplateFiles files, boolean escaping) {
         return new PebbleEngine.Builder()

@@ -20,7 +20,10 @@ final class ManyOrders {
     private final List<Play> plays = new ArrayList<>();
 
     /** A play has either ended, or thrown. */
-    private record Play(Disturbances disturbances, @Nullable Playthrough end, @Nullable Throwable thrown) {}
+    private record Play(
+            Disturbances disturbances,
+            @Nullable Playthrough end,
+            @Nullable Throwable thrown) {}
 
     private record Failure(Play play, Throwable cause) {
         List<String> order() {

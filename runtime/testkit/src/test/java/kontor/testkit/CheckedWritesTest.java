@@ -20,6 +20,7 @@ import kontor.sdk.Rule;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Order;
 import kontor.testkit.words.Slot;
+import kontor.testkit.words.Tally;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -182,6 +183,49 @@ class CheckedWritesTest {
                 $.Order.repeated,
                 _ -> db.update(
                         $.Order, "o", $.Order.note.to("early"), $.Order.amount.to(10L), $.Order.buyer.to("bob")));
+    }
+
+    @KontorEdition(2)
+    static final class Cleaning implements Business {
+        final Rule close = on($.Order.placed, placed -> {
+            boolean isEmpty = db.get($.Slot, placed.id()).number() == 0;
+            sleep(minutes(1));
+            if (isEmpty) {
+                db.delete($.Slot, placed.id());
+            }
+        });
+        final Rule twice = on($.Tally.hit, hit -> {
+            var slot = db.update($.Slot, hit.tally(), $.Slot.number.plus(1L));
+            sleep(minutes(1));
+            db.update($.Slot, slot.id(), $.Slot.number.to(slot.number() * 2));
+        });
+        final Rule fill = on($.Order.repeated, order -> db.update($.Slot, order.id(), $.Slot.number.plus(50L)));
+    }
+
+    private static Rehearsal cleaning() {
+        return rehearse(Cleaning.class).given($.Slot, new Slot("s", 0));
+    }
+
+    @Test
+    void aDeletionIsRefusedIfAValueThatTheRuleHasReadHasChanged() {
+        var order = new Order.Placed("s", "ann", 1);
+
+        cleaning()
+                .when($.Order.placed, order)
+                .when($.Order.repeated, order)
+                .after(minutes(1))
+                .thenFails("KON-2420");
+        cleaning().when($.Order.placed, order).after(minutes(1)).thenDeletes($.Slot, _ -> true);
+    }
+
+    @Test
+    void theAnswerToAWriteCountsAsARead() {
+        cleaning()
+                .when($.Tally.hit, new Tally.Hit("s", "", 1))
+                .when($.Order.repeated, new Order.Placed("s", "ann", 1))
+                .after(minutes(1))
+                .thenFails("KON-2420")
+                .then(world -> assertThat(world.entity($.Slot, "s").number()).isEqualTo(51));
     }
 
     @Test

@@ -167,6 +167,26 @@ class EditionRehearsalTest {
     }
 
     @Test
+    void theTimeLimitOfACompensationsBranchesOutlastsTheStopOfItsRun() {
+        story(
+                        true,
+                        () -> all(List.of(1), atOnce(1).timeout(hours(1)).partial(), _ -> {
+                            undo(() -> {
+                                all(
+                                        List.of(1),
+                                        atOnce(1).timeout(hours(5)).partial(),
+                                        _ -> next($.Bell.rung, about("never")));
+                                note(Duration.between(messageTime(), now()).toHours());
+                            });
+                            throw refuse("no");
+                        }))
+                .when($.Order.placed, ORDER)
+                .afterCrashAtEveryStep()
+                .after(hours(6))
+                .then(world -> assertThat(notes(world)).containsExactly("5"));
+    }
+
+    @Test
     void theThousandthEventCostsOneStep() {
         var story = story(false, () -> {
                     for (int i = 0; i < 1_000; i++) {

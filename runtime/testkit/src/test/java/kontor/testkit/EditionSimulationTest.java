@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.message.Admission;
@@ -53,6 +54,8 @@ class EditionSimulationTest {
             $.Tally.wondered,
             $.Tally.wondered,
             $.Tally.dozed,
+            $.Tally.gathered,
+            $.Tally.listened,
             $.Tally.claimed,
             $.Tally.claimed,
             $.Tally.raced);
@@ -99,7 +102,8 @@ class EditionSimulationTest {
         life.live(false);
         life.node.awaitIdle();
 
-        life.checkCompletedOr(RunState.SLEEPING);
+        life.checkCompletedOr(run -> run.state() == RunState.SLEEPING
+                || (run.state() == RunState.WAITING && run.rule().equals("Office.listening")));
         life.end();
         life.checkAll();
     }
@@ -206,7 +210,7 @@ class EditionSimulationTest {
             pause(false);
             node.advance(Duration.ofHours(3));
 
-            checkCompletedOr(RunState.CANCELLED);
+            checkCompletedOr(run -> run.state() == RunState.CANCELLED);
             assertThat(node.unfinished())
                     .as("envelopes, runs and reservations in memory")
                     .isZero();
@@ -219,9 +223,9 @@ class EditionSimulationTest {
             return store.everyRun();
         }
 
-        void checkCompletedOr(RunState other) {
+        void checkCompletedOr(Predicate<RunRecord> isExcused) {
             assertThat(runs())
-                    .filteredOn(run -> run.state() != RunState.COMPLETED && run.state() != other)
+                    .filteredOn(run -> run.state() != RunState.COMPLETED && !isExcused.test(run))
                     .map(run -> run.rule() + " of " + run.message() + " about " + run.subject() + " is " + run.phase()
                             + " " + run.error())
                     .isEmpty();
@@ -229,7 +233,7 @@ class EditionSimulationTest {
 
         private long runsOf(String... rules) {
             return runs().stream()
-                    .filter(run -> List.of(rules).contains(run.rule()))
+                    .filter(run -> run.row() == null && List.of(rules).contains(run.rule()))
                     .count();
         }
 
@@ -244,7 +248,7 @@ class EditionSimulationTest {
         void checkExplicitWrites() {
             assertThat(slot("safe"))
                     .as("the writes of modify and of transactions")
-                    .isEqualTo(runsOf("Office.dozing", "Office.halving"));
+                    .isEqualTo(runsOf("Office.dozing", "Office.halving", "Office.gathering", "Office.listening"));
             assertThat(SUBJECTS.stream().mapToLong(this::slot).sum())
                     .as("all money")
                     .isEqualTo(3 * START);

@@ -1,6 +1,10 @@
 package kontor.testkit;
 
+import static kontor.sdk.Do.about;
+import static kontor.sdk.Do.all;
+import static kontor.sdk.Do.atOnce;
 import static kontor.sdk.Do.db;
+import static kontor.sdk.Do.next;
 import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.seconds;
 import static kontor.sdk.Do.send;
@@ -8,6 +12,7 @@ import static kontor.sdk.Do.sleep;
 import static kontor.sdk.Do.step;
 
 import java.time.Duration;
+import java.util.List;
 import kontor.sdk.Business;
 import kontor.sdk.KontorEdition;
 import kontor.sdk.Retry;
@@ -31,6 +36,9 @@ final class Mailboxes {
                     on($.Tally.attempted, Mailboxes::callAndFile).retry(PATIENT).concurrency(1);
             final Rule asking = on($.Tally.wondered, Mailboxes::ask).retry(PATIENT);
             final Rule taking = on($.Tally.take, Mailboxes::take).retry(PATIENT).with(Rule.Guarantee.SUBJECT_ORDER);
+            final Rule gathering =
+                    on($.Tally.gathered, Mailboxes::gather).retry(PATIENT).concurrency(2);
+            final Rule listening = on($.Tally.listened, Mailboxes::listen).retry(PATIENT);
             final Rule dozing = on($.Tally.dozed, Mailboxes::doze).retry(PATIENT);
             final Rule counting =
                     on($.Tally.claimed, Mailboxes::count).retry(PATIENT).parallel();
@@ -48,6 +56,9 @@ final class Mailboxes {
                     on($.Tally.attempted, Mailboxes::callAndFile).retry(PATIENT).concurrency(1);
             final Rule asking = on($.Tally.wondered, Mailboxes::ask).retry(PATIENT);
             final Rule taking = on($.Tally.take, Mailboxes::take).retry(PATIENT).with(Rule.Guarantee.SUBJECT_ORDER);
+            final Rule gathering =
+                    on($.Tally.gathered, Mailboxes::gather).retry(PATIENT).concurrency(2);
+            final Rule listening = on($.Tally.listened, Mailboxes::listen).retry(PATIENT);
             final Rule dozing = on($.Tally.dozed, Mailboxes::doze).retry(PATIENT);
             final Rule counting =
                     on($.Tally.claimed, Mailboxes::count).retry(PATIENT).parallel();
@@ -64,6 +75,18 @@ final class Mailboxes {
     private static void callAndFile(Hit hit) {
         step("partner", _ -> {});
         file(hit);
+    }
+
+    private static void gather(Hit hit) {
+        file(hit);
+        all(List.of(0, 1), atOnce(2), depth -> send($.Tally.take, new Tally.Take(hit.tally(), depth)));
+        db.modify($.Slot, "safe", slot -> new Slot(slot.id(), slot.number() + 1));
+    }
+
+    private static void listen(Hit hit) {
+        file(hit);
+        next($.Tally.hit, about(hit.tally()), seconds(100));
+        db.modify($.Slot, "safe", slot -> new Slot(slot.id(), slot.number() + 1));
     }
 
     private static void ask(Hit hit) {

@@ -26,7 +26,7 @@ class PlantedTransactionBugsTest {
     /** A source file, a text in it, and the text that replaces it. */
     enum Bug {
         PREPARE_LETS_OTHER_WRITES_PASS(
-                "entity/EntityMachine", "reservation == null && !steps.isEmpty()", "!steps.isEmpty()"),
+                "entity/EntityMachine", "(reservation == null || extendsReservation(steps.element()))", "true"),
         PREPARE_IS_NOT_STORED(
                 "shard/entities/Participants",
                 "out.event(new ShardEvent.FlowMoved(reservation.name(), reservation));",

@@ -60,28 +60,29 @@ class PolicyChoicesTest {
 
     private static void after(
             Class<? extends Business> business, Duration time, Policy policy, Consumer<CallerView> look) {
-        ScopedValue.where(TRIED, policy).run(() -> Rehearsal.rehearse(business)
-                .at(START)
-                .given($.Order, new Order("anns", "ann", 5, State.PAID, "aNN@Example.com"))
-                .given($.Order, new Order("bobs", "bob", 7, State.OPEN, "joann@example.com"))
-                .given($.Trip, new Trip("ann", "bob", BigDecimal.ONE))
-                .given($.Mark, new Mark("m", "ann", ""))
-                .given(
-                        $.Task,
-                        new Task(
-                                "t",
-                                "k",
-                                "T",
-                                null,
-                                "ann",
-                                Task.State.COMPLETED,
-                                null,
-                                null,
-                                null,
-                                null,
-                                START.plusSeconds(60)))
-                .after(time)
-                .then(world -> look.accept(world.as(ANN))));
+        ScopedValue.where(TRIED, policy)
+                .run(() -> Rehearsal.rehearse(business)
+                        .at(START)
+                        .given($.Order, new Order("anns", "ann", 5, State.PAID, "aNN@Example.com"))
+                        .given($.Order, new Order("bobs", "bob", 7, State.OPEN, "joann@example.com"))
+                        .given($.Trip, new Trip("ann", "bob", BigDecimal.ONE))
+                        .given($.Mark, new Mark("m", "ann", ""))
+                        .given(
+                                $.Task,
+                                new Task(
+                                        "t",
+                                        "k",
+                                        "T",
+                                        null,
+                                        "ann",
+                                        Task.State.COMPLETED,
+                                        null,
+                                        null,
+                                        null,
+                                        null,
+                                        START.plusSeconds(60)))
+                        .after(time)
+                        .then(world -> look.accept(world.as(ANN))));
     }
 
     private static void under(Policy policy, Consumer<CallerView> look) {
@@ -112,9 +113,11 @@ class PolicyChoicesTest {
     @ParameterizedTest
     @MethodSource("subjects")
     void aMessageReachesAForeignRowOnlyByChoiceOrWithAWarning(Policy policy, String ids, boolean warns) {
-        under(policy, ann -> assertThat(Stream.of("anns", "bobs", "new")
-                        .filter(id -> ann.maySend($.Order.placed, new Order.Placed(id, "ann", 1))))
-                .containsExactly(ids.split(" ", -1)));
+        under(
+                policy,
+                ann -> assertThat(Stream.of("anns", "bobs", "new")
+                                .filter(id -> ann.maySend($.Order.placed, new Order.Placed(id, "ann", 1))))
+                        .containsExactly(ids.split(" ", -1)));
         assertThat(loaded(policy).warnings())
                 .hasSize(warns ? 1 : 0)
                 .allMatch(warning -> warning.startsWith("KON-1161 the policy Trial.tried sends Order.placed"));
@@ -140,10 +143,12 @@ class PolicyChoicesTest {
 
     @Test
     void inEditionTwoHistoriesFactsAndTheEndOfAnAccessAreProtected() {
-        inEditionTwo(BUYER.reads($.Order), ann -> assertThat(ann.mayReadHistory($.Order, "bobs"))
-                .isFalse());
-        inEditionTwo(BUYER.reads($.Order).withHistory(), ann -> assertThat(ann.mayReadHistory($.Order, "bobs"))
-                .isTrue());
+        inEditionTwo(
+                BUYER.reads($.Order),
+                ann -> assertThat(ann.mayReadHistory($.Order, "bobs")).isFalse());
+        inEditionTwo(
+                BUYER.reads($.Order).withHistory(),
+                ann -> assertThat(ann.mayReadHistory($.Order, "bobs")).isTrue());
         inEditionTwo(BUYER.writes($.Mark).whose($.Mark.what, "sub"), ann -> {
             assertThat(ann.ids($.Mark)).containsExactly("m");
             assertThat(ann.mayCreate($.Mark, new Mark("new", "ann", ""))).isTrue();
@@ -173,8 +178,9 @@ class PolicyChoicesTest {
         var aboutBobsTrip = new Trip.Ask("ann", "");
 
         under(sends, ann -> assertThat(ann.maySend($.Trip.ask, aboutBobsTrip)).isFalse());
-        under(sends.fixing("guest", "sub"), ann -> assertThat(ann.maySend($.Trip.ask, aboutBobsTrip))
-                .isTrue());
+        under(
+                sends.fixing("guest", "sub"),
+                ann -> assertThat(ann.maySend($.Trip.ask, aboutBobsTrip)).isTrue());
         assertThat(loaded(sends.fixing("guest", "sub")).warnings())
                 .anyMatch(warning -> warning.contains("unguarded: 'text'"));
     }
@@ -195,10 +201,12 @@ class PolicyChoicesTest {
                         .startsWith("KON-1161"));
         assertThat(List.of(open.withHistory(), open.withoutHistory(), facts.withChanges()))
                 .allSatisfy(policy -> assertThat(loaded(policy).warnings()).isEmpty());
-        under(ALSO_OPEN, ann -> assertThat(ann.ids($.Order))
-                .hasSize(2)
-                .filteredOn(id -> ann.mayReadHistory($.Order, id))
-                .containsExactly("anns"));
+        under(
+                ALSO_OPEN,
+                ann -> assertThat(ann.ids($.Order))
+                        .hasSize(2)
+                        .filteredOn(id -> ann.mayReadHistory($.Order, id))
+                        .containsExactly("anns"));
     }
 
     @Test
@@ -220,8 +228,10 @@ class PolicyChoicesTest {
                     Duration.ofSeconds(seconds),
                     BUYER.reads($.Task).writes($.Task).until($.Task.due),
                     ann -> assertThat(ann.mayDelete($.Task, "t")).isEqualTo(seconds == 59));
-            after(Duration.ofSeconds(seconds), BUYER.reads($.Task).since($.Task.due), ann -> assertThat(ann.ids($.Task))
-                    .hasSize(seconds - 59));
+            after(
+                    Duration.ofSeconds(seconds),
+                    BUYER.reads($.Task).since($.Task.due),
+                    ann -> assertThat(ann.ids($.Task)).hasSize(seconds - 59));
         }
     }
 

@@ -48,6 +48,19 @@ class RaceWarningsTest {
             db.delete($.Mark, "m");
             increment(slot);
         });
+        final Rule fromMessage = on($.Slot.created, Books::increment);
+        final Rule loop = every(DAILY, () -> {
+            for (var slot : db.list($.Slot)) {
+                increment(slot);
+            }
+        });
+        final Rule otherCondition = every(
+                DAILY,
+                () -> db.tryUpdate(
+                        $.Order,
+                        "o",
+                        where($.Order.buyer.is("ann")),
+                        $.Order.amount.to(db.get($.Order, "o").amount() + 1)));
         final Rule sleeping = every(DAILY, () -> each($.Slot, _ -> sleep(days(3))));
         final Rule closing = every(DAILY, () -> {
             each($.Slot, slot -> db.delete($.Slot, slot.id()));
@@ -77,6 +90,9 @@ class RaceWarningsTest {
                     rows,
                     beforeTransaction,
                     afterEffect,
+                    fromMessage,
+                    loop,
+                    otherCondition,
                     sleeping,
                     closing,
                     retried,
@@ -110,6 +126,12 @@ class RaceWarningsTest {
                 return;
             }
             db.update($.Slot, "a", $.Slot.number.to(0L));
+        });
+        final Rule readInLoop = every(DAILY, () -> List.of("a", "b").forEach(id -> Books.increment(db.get($.Slot, id))))
+                .with(Guarantee.NO_LOST_UPDATES);
+        final Rule condition = every(DAILY, () -> {
+            long amount = db.get($.Order, "o").amount();
+            db.tryUpdate($.Order, "o", where($.Order.amount.is(amount)), $.Order.amount.to(amount + 1));
         });
         final Rule overlapping = every(DAILY, () -> sleep(days(3))).overlap();
         final Rule declining = every(DAILY, () -> sleep(days(3))).without(Guarantee.TICKS_WHILE_WAITING);
@@ -147,6 +169,9 @@ class RaceWarningsTest {
                         "KON-1752 rows",
                         "KON-1752 beforeTransaction",
                         "KON-1753 afterEffect",
+                        "KON-1753 fromMessage",
+                        "KON-1753 loop",
+                        "KON-1753 otherCondition",
                         "KON-1756 sleeping",
                         "KON-1182 closing",
                         "KON-1754 retried",
@@ -156,8 +181,10 @@ class RaceWarningsTest {
     }
 
     @Test
-    void editionTwoIsOnlyWarnedOfAWriteThatItWouldRefuse() {
-        assertThat(warnings(books(true))).containsExactly("KON-1753 afterEffect");
+    void editionTwoIsOnlyWarnedOfTheWritesThatItCannotComputeAgain() {
+        assertThat(warnings(books(true)))
+                .containsExactlyInAnyOrder(
+                        "KON-1753 afterEffect", "KON-1753 fromMessage", "KON-1753 loop", "KON-1753 otherCondition");
     }
 
     @Test

@@ -3,6 +3,7 @@ package kontor.node.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Json;
 import kontor.sdk.spi.Code;
@@ -15,7 +16,8 @@ record EditionChanges(BusinessCode code) {
             lines.add(rule + (changes.isEmpty() ? ": nothing changes" : ":"));
             changes.forEach((guarantee, how) -> lines.add("  " + guarantee + ": " + how));
         });
-        policies().forEach(policy -> lines.add("Edition 2 narrows or refuses this: " + policy));
+        warnings(Code.WIDE_POLICY).forEach(policy -> lines.add("Too wide for edition 2: " + policy));
+        refusals().forEach(refusal -> lines.add("Edition 2 would refuse the release: " + refusal));
         lines.add(
                 "In edition 2, a new primitive field also needs a @Default or a migration, and rehearsals render emails.");
         lines.add("To keep the present behaviour of a rule, add .without(Rule.Guarantee.NAME) to it.");
@@ -29,13 +31,19 @@ record EditionChanges(BusinessCode code) {
             var ofRule = rules.putObject(rule);
             changes.forEach((guarantee, how) -> ofRule.put(guarantee.name(), how));
         });
-        return json.set("policies", Json.of(policies()));
+        json.set("policies", Json.of(warnings(Code.WIDE_POLICY)));
+        return json.set("refusals", Json.of(refusals()));
     }
 
-    private List<String> policies() {
+    private List<String> refusals() {
+        return Stream.concat(code.policies().refusalInNextEdition().stream(), warnings(Code.CLOCK_IN_POLICY).stream())
+                .toList();
+    }
+
+    private List<String> warnings(Code wanted) {
         return code.policyWarnings().stream()
                 .map(warning -> warning.split(" ", 2))
-                .filter(parts -> Code.WIDE_POLICY.is(parts[0]) || Code.CLOCK_IN_POLICY.is(parts[0]))
+                .filter(parts -> wanted.is(parts[0]))
                 .map(parts -> parts[1])
                 .toList();
     }

@@ -30,9 +30,7 @@ final class EditionChangeTest extends OnStage {
 
     @Test
     void theCheckListsWhatWouldChangeAndASleepingRunKeepsItsEdition() throws Exception {
-        var first = begin(
-                Choir.then(
-                        """
+        var first = begin(Choir.then("""
                 long fee = db.get($.Singer, singer.id()).fee();
                 sleep(days(1));
                 db.update($.Singer, singer.id(), $.Singer.fee.to((int) fee + 1));"""));
@@ -50,8 +48,9 @@ final class EditionChangeTest extends OnStage {
 
         for (var singer : Map.of("ada", run, "bob", later).entrySet()) {
             operator.wake(singer.getValue());
-            Operator.await(() -> operator.get("/runs/" + singer.getValue()), found -> found.toString()
-                    .contains("Singer/" + singer.getKey()));
+            Operator.await(
+                    () -> operator.get("/runs/" + singer.getValue()),
+                    found -> found.toString().contains("Singer/" + singer.getKey()));
             operator.awaitState(singer.getValue(), "sleeping");
             operator.write("PATCH", "/db/Singer/" + singer.getKey(), "{'fee':50}");
             operator.wake(singer.getValue());
@@ -92,11 +91,9 @@ final class EditionChangeTest extends OnStage {
 
     @Test
     void aRunWhoseEachHasThrownContinuesOnceItsRowsAreDone() throws Exception {
-        begin(inEditionTwo(Choir.then(
-                """
+        begin(inEditionTwo(Choir.then("""
                 each($.Singer, one -> step("pay", Retry.never(), key -> new java.io.FileInputStream("%s").close()));
-                mail("Closed");"""
-                        .formatted(folder.resolve("bank")))));
+                mail("Closed");""".formatted(folder.resolve("bank")))));
         operator.wake(run);
         var row =
                 operator.awaitState(run, "failed").at("/error/detail").asText().replaceAll(".* in run (\\w+).*", "$1");

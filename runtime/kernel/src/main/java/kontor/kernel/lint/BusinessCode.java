@@ -305,7 +305,9 @@ public final class BusinessCode {
 
     private EditionAdvice advice() {
         return new EditionAdvice(
-                model.rules().stream().filter(rule -> !isBuiltIn(rule.name())).toList(), facts);
+                model,
+                model.rules().stream().filter(rule -> !isBuiltIn(rule.name())).toList(),
+                facts);
     }
 
     /** A rule's effects. */

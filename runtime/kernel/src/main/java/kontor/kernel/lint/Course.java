@@ -28,6 +28,11 @@ final class Course {
         reads.put(noun, new Read(place, null));
     }
 
+    /** Notes a write, whose answer is a read unless the noun has been read. */
+    void written(String noun, String place) {
+        reads.putIfAbsent(noun, new Read(place, place));
+    }
+
     void interrupted(String place) {
         reads.replaceAll((_, read) -> read.effect() == null ? new Read(read.place(), place) : read);
     }

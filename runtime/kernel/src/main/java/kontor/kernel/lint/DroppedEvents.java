@@ -51,9 +51,13 @@ final class DroppedEvents {
     }
 
     private boolean hasRival(Site site, List<Method> methods, Map<MethodKey, List<Site>> sites) {
-        var waits = new Repetition(classes, uses, calls, method -> sites.getOrDefault(method.key(), List.of()).stream()
-                .filter(site::mayShareType)
-                .count());
+        var waits = new Repetition(
+                classes,
+                uses,
+                calls,
+                method -> sites.getOrDefault(method.key(), List.of()).stream()
+                        .filter(site::mayShareType)
+                        .count());
         // In its next round, a constant predicate would reject the same events.
         return site.filter() == Filter.CONSTANT
                 ? methods.stream().mapToLong(waits.places()).sum() > 1

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kontor.kernel.lint.Hazards.Kind;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.sdk.Missed;
@@ -17,12 +19,13 @@ import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Words what the {@link Hazards} of a release's rules mean: as warnings, and as a list of what edition 2 would change. */
-record EditionAdvice(List<RuleModel> rules, RuleFacts facts) {
+record EditionAdvice(Model model, List<RuleModel> rules, RuleFacts facts) {
     Stream<String> warnings() {
         return Stream.concat(
-                rules.stream().flatMap(rule -> caveats(rule).stream()
-                        .filter(caveat -> caveat.concerns(rule))
-                        .map(Caveat::warning)),
+                rules.stream()
+                        .flatMap(rule -> caveats(rule).stream()
+                                .filter(caveat -> caveat.concerns(rule))
+                                .map(Caveat::warning)),
                 overtaking());
     }
 
@@ -31,7 +34,7 @@ record EditionAdvice(List<RuleModel> rules, RuleFacts facts) {
         var caveats = new ArrayList<Caveat>();
         overwrite(rule, false).ifPresent(caveats::add);
         if (!facts.mayActOnOutdatedCheck(rule) && !rule.options().declined().has(Guarantee.NO_LOST_UPDATES)) {
-            overwrite(rule, true).ifPresent(caveats::add);
+            overwrite(rule, true).or(() -> unchecked(rule)).ifPresent(caveats::add);
         }
         if (isOvertakenInRetry(rule) && !facts.mayActOnOutdatedCheck(rule)) {
             hazards.lateSets().entrySet().stream()
@@ -45,8 +48,9 @@ record EditionAdvice(List<RuleModel> rules, RuleFacts facts) {
                                             "calls outside and then sets " + set.getKey() + " (" + set.getValue()
                                                     + "). If the call fails, later messages pass the run, and its retry overwrites their newer value. Add .inOrder(), or use")));
         }
-        hazards.places().forEach((kind, place) -> Optional.ofNullable(caveat(rule, kind, place))
-                .ifPresent(caveats::add));
+        hazards.places()
+                .forEach((kind, place) ->
+                        Optional.ofNullable(caveat(rule, kind, place)).ifPresent(caveats::add));
         return caveats;
     }
 
@@ -57,6 +61,26 @@ record EditionAdvice(List<RuleModel> rules, RuleFacts facts) {
                 .map(one -> afterEffect
                         ? lateWrite(rule, one.getKey(), one.getValue())
                         : lostUpdate(rule, one.getKey(), one.getValue()));
+    }
+
+    // A verb may carry a noun's record only to name its new values.
+    private Optional<Caveat> unchecked(RuleModel rule) {
+        var verb = model.verb(typeOf(rule));
+        var given = verb != null && verb.external() && model.noun(verb.shape().type()) instanceof NounModel noun
+                ? noun.name()
+                : "";
+        return facts.hazards(rule).unchecked().entrySet().stream()
+                .filter(set -> !nounOf(set.getKey()).equals(given))
+                .findFirst()
+                .map(set -> new Caveat(
+                        Code.SET_AFTER_EFFECT + " rule " + rule.name() + " sets " + set.getKey() + " (" + set.getValue()
+                                + ") after it has taken that field from a message or a result, or with a condition only on other fields. This overwrites"
+                                + " what others have written meanwhile, in every edition. Use db.modify(...), plus(...) or minus(...)",
+                        null));
+    }
+
+    private static String nounOf(String word) {
+        return word.split("\\.", 2)[0];
     }
 
     private static Caveat lostUpdate(RuleModel rule, String field, Hazards.Overwrite at) {
@@ -76,7 +100,7 @@ record EditionAdvice(List<RuleModel> rules, RuleFacts facts) {
                         + (rule.has(Guarantee.NO_LOST_UPDATES)
                                 ? "the write is refused (" + Code.LOST_UPDATE + ")"
                                 : "their change is lost")
-                        + ". Read it again before the write, or use db.modify(...) or db.tryUpdate(...)",
+                        + ". Read it again before the write, or use db.modify(...), or db.tryUpdate(...) with a condition on that field",
                 null);
     }
 
@@ -153,9 +177,11 @@ record EditionAdvice(List<RuleModel> rules, RuleFacts facts) {
         var byField = new TreeMap<String, List<RuleModel>>();
         for (var rule : rules) {
             if (takesTurns(rule) && !rule.options().declined().has(Guarantee.SUBJECT_ORDER)) {
-                facts.hazards(rule).sets().keySet().forEach(field -> byField.computeIfAbsent(
-                                field, _ -> new ArrayList<>())
-                        .add(rule));
+                facts.hazards(rule)
+                        .sets()
+                        .keySet()
+                        .forEach(field -> byField.computeIfAbsent(field, _ -> new ArrayList<>())
+                                .add(rule));
             }
         }
         var byRules = new LinkedHashMap<List<String>, List<String>>();
@@ -181,7 +207,7 @@ record EditionAdvice(List<RuleModel> rules, RuleFacts facts) {
         var otherType = typeOf(other);
         return one.business().equals(other.business())
                 && !type.equals(otherType)
-                && type.split("\\.", 2)[0].equals(otherType.split("\\.", 2)[0])
+                && nounOf(type).equals(nounOf(otherType))
                 && !(one.answers() && other.answers())
                 && !(one.sharesTurns() && other.sharesTurns());
     }
@@ -208,7 +234,11 @@ record EditionAdvice(List<RuleModel> rules, RuleFacts facts) {
                     changes.put(
                             Guarantee.CURRENT_TIME,
                             "the time that it reads (" + place + ") is the present after a queue, a pause or a retry");
-                case EACH -> changes.put(Guarantee.EACH_THROWS, "each(...) (" + place + ") throws if a row has failed");
+                case EACH ->
+                    changes.put(
+                            Guarantee.EACH_THROWS,
+                            "each(...) (" + place
+                                    + ") throws if a row has failed, which executes the undo(...)s of its parent");
                 case EFFECT_AFTER_STOPPED_UNDO ->
                     changes.put(
                             Guarantee.AWAIT_STOPPED_BRANCHES,

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import kontor.kernel.lint.Hazards.Kind;
 import kontor.sdk.words.Field;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the {@link Hazards} of a rule. It follows the instructions forwards, into lambdas and the business's own methods, and knows nouns but not
- * ids. It passes a loop once.
+ * ids. It passes a loop twice.
  */
 final class HazardScan {
     /** Helpers that call each other could otherwise be followed exponentially often. */
@@ -46,7 +47,7 @@ final class HazardScan {
     private final ReachableCode code;
     private final Wires wires;
     private final Hazards found =
-            new Hazards(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new EnumMap<>(Kind.class));
+            new Hazards(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new EnumMap<>(Kind.class));
     private final Set<MethodKey> entered = new HashSet<>();
     private int methods;
     private int undos;
@@ -55,9 +56,19 @@ final class HazardScan {
     private Course course = new Course();
 
     /** The entities that the open transaction has read or tested, and the writes that it has collected. */
-    private final Set<String> guarded = new HashSet<>();
+    private final Map<String, Guard> guarded = new HashMap<>();
+
+    /** The fields in the conditions since the last read or write. */
+    private final Set<String> tested = new HashSet<>();
 
     private final List<Runnable> collected = new ArrayList<>();
+
+    /** What protects a write besides the guarantees of its rule, from the weakest to the strongest. */
+    private enum Guard {
+        NONE,
+        CONDITION,
+        TRANSACTION
+    }
 
     private record Change(Field<?, ?> field, boolean isConstant) {}
 
@@ -106,7 +117,20 @@ final class HazardScan {
         }
 
         void run() {
-            body.forEach(this::take);
+            var elements = body.elementList();
+            var passed = new HashMap<Label, Integer>();
+            var looped = new HashSet<Label>();
+            for (int i = 0; i < elements.size(); i++) {
+                take(elements.get(i));
+                if (elements.get(i) instanceof LabelTarget target) {
+                    passed.put(target.label(), i);
+                } else if (elements.get(i) instanceof BranchInstruction jump
+                        && passed.get(jump.target()) instanceof Integer start
+                        && start < i
+                        && looped.add(jump.target())) {
+                    i = start - 1;
+                }
+            }
             course = atEnd;
             lambdas.forEach(this::execute);
         }
@@ -184,9 +208,11 @@ final class HazardScan {
         private void call(MethodKey call) {
             var owner = call.owner();
             if (owner.startsWith("kontor/sdk/words/") && owner.endsWith("Field")) {
-                if (pop(Field.class) instanceof Field<?, ?> field
-                        && (call.name().equals("to") || call.name().equals("clear"))) {
+                var field = pop(Field.class);
+                if (field != null && (call.name().equals("to") || call.name().equals("clear"))) {
                     changes.add(new Change(field, !isComputed));
+                } else if (field != null && call.descriptor().endsWith("/Condition;")) {
+                    tested.add(field.noun().name() + "." + field.name());
                 }
             } else if (owner.equals(SdkCalls.DB)) {
                 db(call);
@@ -236,6 +262,7 @@ final class HazardScan {
             if (call.owner().equals(SdkCalls.DO) && call.name().equals("undo")) {
                 // A compensation is not on the way of a run that succeeds.
                 undos++;
+                course.interrupted(place());
             } else if (SdkCalls.waits(call)) {
                 nexts += call.name().startsWith("sleep") ? 0 : 1;
                 found.places().putIfAbsent(Kind.WAITS, place());
@@ -244,10 +271,15 @@ final class HazardScan {
                 given.forEach(lambda -> lambda.bodies().forEach(HazardScan.this::follow));
                 effect();
                 course.mayFail |= SdkCalls.callsOutside(call);
+            } else if (SdkCalls.drawsToken(call)) {
+                course.interrupted(place());
             } else {
                 Optional.ofNullable(wires.nounOf(call.owner()))
                         .ifPresent(noun -> course.used.add(noun + "." + call.name()));
                 given.forEach(this::execute);
+                if (call.name().startsWith("forEach")) {
+                    given.forEach(this::execute);
+                }
                 follow(call);
             }
         }
@@ -294,6 +326,7 @@ final class HazardScan {
                 collected.forEach(Runnable::run);
                 collected.clear();
                 guarded.clear();
+                tested.clear();
                 effect();
                 return;
             }
@@ -302,20 +335,29 @@ final class HazardScan {
                 course.read(noun, place());
             } else if (WRITES.contains(call.name())) {
                 if (noun != null) {
-                    write(noun, changesOf(call, noun), call.name().equals("tryUpdate"), place());
+                    write(
+                            noun,
+                            changesOf(call, noun),
+                            call.name().equals("tryUpdate") ? Guard.CONDITION : Guard.NONE,
+                            place());
+                    course.written(noun, place());
                 }
                 effect();
             }
+            tested.clear();
         }
 
         private void transaction(MethodKey call) {
             var noun = pop(String.class);
             if (noun != null && (call.name().equals("get") || call.descriptor().contains("/Where;"))) {
-                guarded.add(noun);
+                guarded.merge(
+                        noun,
+                        call.name().equals("get") ? Guard.TRANSACTION : Guard.CONDITION,
+                        BinaryOperator.maxBy(Guard::compareTo));
             } else if (noun != null) {
                 var fields = changesOf(call, noun);
                 var place = place();
-                collected.add(() -> write(noun, fields, guarded.contains(noun), place));
+                collected.add(() -> write(noun, fields, guarded.getOrDefault(noun, Guard.NONE), place));
             }
         }
 
@@ -333,26 +375,46 @@ final class HazardScan {
             } else if (call.name().equals("upsert")) {
                 wires.fieldsOf(noun).forEach(field -> fields.put(noun + "." + field, false));
                 fields.remove(noun + ".id");
+            } else if (call.name().equals("delete")) {
+                deleted(noun);
             }
             return fields;
         }
 
-        private void write(String noun, Map<String, Boolean> fields, boolean isConditional, String place) {
+        private void deleted(String noun) {
+            wires.fieldsOf(noun).stream()
+                    .filter(field -> !field.equals("id"))
+                    .forEach(field -> overwrite(noun, noun + "." + field, place()));
+        }
+
+        private void write(String noun, Map<String, Boolean> fields, Guard guard, String place) {
             fields.forEach((field, isConstant) -> {
                 found.sets().putIfAbsent(field, place);
-                if (!isConditional && course.mayFail && !isConstant) {
+                if (guard == Guard.NONE) {
+                    overwrite(noun, field, place);
+                }
+                if (guard == Guard.NONE && course.mayFail && !isConstant) {
                     found.lateSets().putIfAbsent(field, place);
                 }
-                if (!isConditional
-                        && course.used.contains(field)
-                        && course.reads.get(noun) instanceof Course.Read read) {
-                    found.overwrites()
-                            .merge(
-                                    field,
-                                    new Hazards.Overwrite(read.place(), read.effect(), place),
-                                    (known, next) -> known.effect() == null && next.effect() != null ? next : known);
+                boolean isUnchecked = switch (guard) {
+                    case NONE -> !course.reads.containsKey(noun);
+                    case CONDITION -> !tested.contains(field) && !tested.contains(noun + ".version");
+                    case TRANSACTION -> false;
+                };
+                if (isUnchecked && !isConstant && course.used.contains(field)) {
+                    found.unchecked().putIfAbsent(field, place);
                 }
             });
+        }
+
+        private void overwrite(String noun, String field, String place) {
+            if (course.used.contains(field) && course.reads.get(noun) instanceof Course.Read read) {
+                found.overwrites()
+                        .merge(
+                                field,
+                                new Hazards.Overwrite(read.place(), read.effect(), place),
+                                (known, next) -> known.effect() == null && next.effect() != null ? next : known);
+            }
         }
     }
 }

@@ -39,6 +39,11 @@ final class SdkCalls {
                 || (owner.startsWith("kontor/sdk/api/") && owner.endsWith("Api") && !owner.endsWith("/SlackApi"));
     }
 
+    /** Whether it draws a secret, which is a step that cannot be taken again. */
+    static boolean drawsToken(MethodKey call) {
+        return call.owner().equals("kontor/sdk/Users") && call.name().startsWith("new");
+    }
+
     static boolean sends(MethodKey call) {
         return call.name().equals("send") && call.owner().startsWith("kontor/sdk/");
     }

@@ -63,10 +63,12 @@ public record RuleModel(
             @Nullable Duration timeout,
             boolean parallel,
             boolean inOrder,
+
             @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = Guarantees.Absent.class)
-                    Guarantees guarantees,
+            Guarantees guarantees,
+
             @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = Guarantees.Absent.class)
-                    Guarantees declined) {
+            Guarantees declined) {
         public Options {
             // Empty sets are not stored.
             guarantees = guarantees == null ? Guarantees.NONE : guarantees;

@@ -22,13 +22,19 @@ import org.jspecify.annotations.Nullable;
 /** The policies of a release, checked against its nouns and verbs. */
 public final class Policies {
     private final Model model;
+    private final boolean areAllNarrow;
     private final List<Grant> grants = new ArrayList<>();
     private final Set<String> roles = new TreeSet<>();
     private final Set<String> claims = new TreeSet<>();
 
     /** Refused with KON-1135 if a policy does not fit. */
     public Policies(Model model) {
+        this(model, false);
+    }
+
+    private Policies(Model model, boolean areAllNarrow) {
         this.model = model;
+        this.areAllNarrow = areAllNarrow;
         model.policies().forEach((name, policy) -> {
             grants.addAll(PolicyReader.read(model, name, policy));
             Optional.ofNullable(policy.role()).ifPresent(roles::add);
@@ -45,7 +51,7 @@ public final class Policies {
     }
 
     private boolean isNarrow(Grant grant) {
-        return model.policies().get(grant.policy()) instanceof Policy policy && policy.isNarrow();
+        return areAllNarrow || (model.policies().get(grant.policy()) instanceof Policy policy && policy.isNarrow());
     }
 
     private WideDefaults defaults() {
@@ -102,6 +108,16 @@ public final class Policies {
                 && rows.noun().name().equals(noun.name()));
     }
 
+    /** Returns why edition 2 would refuse them; empty if it would not. */
+    public Optional<String> refusalInNextEdition() {
+        try {
+            var _ = new Policies(model, true);
+            return Optional.empty();
+        } catch (KontorException e) {
+            return Optional.ofNullable(e.getMessage());
+        }
+    }
+
     public boolean isEmpty() {
         return model.policies().isEmpty();
     }
@@ -131,11 +147,10 @@ public final class Policies {
 
     private Stream<List<String>> tiedTo(String claim, String role) {
         return grants.stream().filter(grant -> role.equals(grant.role())).flatMap(grant -> {
-            var owner =
-                    switch (grant) {
-                        case Grant.Rows rows -> rows.noun().name();
-                        case Grant.Sends sends -> sends.verb().name();
-                    };
+            var owner = switch (grant) {
+                case Grant.Rows rows -> rows.noun().name();
+                case Grant.Sends sends -> sends.verb().name();
+            };
             return grant.claimed().stream()
                     .filter(field -> field.claim().equals(claim))
                     .map(field -> List.of(owner, field.path()));
@@ -210,14 +225,12 @@ public final class Policies {
     }
 
     private Stream<String> unreadableReferences(Grant grant) {
-        var references =
-                switch (grant) {
-                    case Grant.Rows rows ->
-                        References.declaredBy(rows.noun().shape()).entrySet().stream()
-                                .filter(reference ->
-                                        (rows.writes() || rows.creates()) && rows.covers(reference.getKey()));
-                    case Grant.Sends sends -> References.declaredBy(sends.verb().shape()).entrySet().stream();
-                };
+        var references = switch (grant) {
+            case Grant.Rows rows ->
+                References.declaredBy(rows.noun().shape()).entrySet().stream()
+                        .filter(reference -> (rows.writes() || rows.creates()) && rows.covers(reference.getKey()));
+            case Grant.Sends sends -> References.declaredBy(sends.verb().shape()).entrySet().stream();
+        };
         return references
                 .filter(reference ->
                         grant.claimed().stream().noneMatch(field -> field.path().equals(reference.getKey())))

@@ -46,8 +46,13 @@ public record Manifest(
         Map<String, Map<String, String>> verbs,
         Map<String, Rule> rules,
         List<String> awaited,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable Map<String, String> forms,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<Opening> openings,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+        Map<String, String> forms,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+        List<Opening> openings,
+
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, List<String>> waits) {
     /** Among the uses of a rule, the key of the fields that it changes, and the suffix of a command's reply. */
     static final String CHANGED = "changed fields";
@@ -111,9 +116,15 @@ public record Manifest(
             RuleModel.Options options,
             String fingerprint,
             List<String> words,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String collects,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Map<String, String>> uses,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String constants) {
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String collects,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Map<String, Map<String, String>> uses,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String constants) {
         /** A rule of which it is unknown which components it uses. */
         public Rule(
                 @Nullable String answers,
@@ -227,16 +238,18 @@ public record Manifest(
                 use.in(command.reply()).forEach(component -> add.accept(word + REPLY, component));
             }
         }
-        use.templates().forEach(name -> uses.computeIfAbsent(TEMPLATES, _ -> new TreeMap<>())
-                .put(name, ""));
+        use.templates()
+                .forEach(name ->
+                        uses.computeIfAbsent(TEMPLATES, _ -> new TreeMap<>()).put(name, ""));
         for (var noun : model.nouns()) {
             var known = use.inRows(noun);
             use.mailingAll().inRows(noun).stream()
                     .filter(component -> !known.contains(component))
                     .forEach(component -> add.accept(noun.name() + MAILED, component));
         }
-        use.changed().forEach(field -> uses.computeIfAbsent(CHANGED, _ -> new TreeMap<>())
-                .put(field, ""));
+        use.changed()
+                .forEach(field ->
+                        uses.computeIfAbsent(CHANGED, _ -> new TreeMap<>()).put(field, ""));
         return uses;
     }
 
@@ -268,8 +281,9 @@ public record Manifest(
     boolean didNotSearch(NounModel noun, FieldShape field) {
         return forms != null
                 && forms.get(SEARCHABLE) instanceof String fields
-                && noun.names().stream().noneMatch(owner -> field.names().stream()
-                        .anyMatch(name -> fields.contains(" " + owner + "." + name + " ")));
+                && noun.names().stream()
+                        .noneMatch(owner -> field.names().stream()
+                                .anyMatch(name -> fields.contains(" " + owner + "." + name + " ")));
     }
 
     /** Whether this release is known to have had a field with the constraints that it has now. */

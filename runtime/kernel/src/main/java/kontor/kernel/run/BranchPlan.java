@@ -18,6 +18,10 @@ public record BranchPlan(int count, int atOnce, boolean first, long bytes) {
     @ApiStatus.Internal
     public static final String AT_ONCE = "atOnce";
 
+    /** The time limit of a call in a compensation. That call outlasts a cancellation, which replaces the run's timer. */
+    @ApiStatus.Internal
+    public static final String UNTIL = "until";
+
     /** Returns the plan of a recorded step. */
     public static BranchPlan of(StepRecord step) {
         return of(StepKind.of(step), step.request());

@@ -107,6 +107,10 @@ public sealed interface Effect {
      */
     record FindTick(String rule, Instant tick, long number) implements Effect {}
 
+    /** Read the waits that a message may end. */
+    @ApiStatus.Internal
+    record FindWaits(String source, String id) implements Effect {}
+
     /** Read a suspended run from the store. */
     record Load(String run) implements Effect {}
 

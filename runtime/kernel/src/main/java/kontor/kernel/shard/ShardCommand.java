@@ -8,6 +8,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Progress;
@@ -156,6 +157,10 @@ public sealed interface ShardCommand {
 
     /** The answer to {@link Effect.FindTick}. */
     record TickFound(Effect.FindTick asked, boolean found) implements ShardCommand {}
+
+    /** The answer to {@link Effect.FindWaits}. */
+    @ApiStatus.Internal
+    record WaitsFound(Effect.FindWaits asked, List<Store.Waiting> waits) implements ShardCommand {}
 
     /** Run a schedule's rule now. */
     record TickNow(String rule, @Nullable String by, Object waiter) implements ShardCommand {

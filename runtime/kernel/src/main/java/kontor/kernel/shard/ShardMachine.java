@@ -60,6 +60,7 @@ import kontor.kernel.shard.messages.DelayedMessages;
 import kontor.kernel.shard.messages.Inbox;
 import kontor.kernel.shard.messages.Ticks;
 import kontor.kernel.shard.scheduling.Dispatcher;
+import kontor.kernel.shard.scheduling.EventPlaces;
 import kontor.kernel.shard.scheduling.LoadedRuns;
 import kontor.kernel.shard.scheduling.RecoveryOrder;
 import kontor.kernel.shard.scheduling.RunMemory;
@@ -104,6 +105,7 @@ public final class ShardMachine {
     private final Passes passes;
     private final EachSteps each;
     private final PageVisits visits;
+    private final EventPlaces events;
     private final TurnOrder order;
     private final LoadedRuns loadedRuns;
     private final Dispatcher dispatcher;
@@ -184,14 +186,15 @@ public final class ShardMachine {
 
         each = new EachSteps(context, outbox, reads, settings.pageSize(), settings.pagesInFlight(), snapshot);
         visits = new PageVisits(context, outbox, reads, each);
-        order = new TurnOrder(context, turns, queue, table, passes);
+        events = new EventPlaces(context, turns, reads);
+        order = new TurnOrder(context, turns, queue, table, passes, events);
         loadedRuns = new LoadedRuns(reads, waiters);
         dispatcher = new Dispatcher(
-                context, timers, answers, turns, queue, order, reads, table, passes, coordinator, loadedRuns);
+                context, timers, answers, turns, queue, order, events, reads, table, passes, coordinator, loadedRuns);
         rows = new WaitingRows(outbox, pages, turns, table);
         runs = new Runs(
                 context, turns, order, queue, reads, table, passes, batches, coordinator, loadedRuns, dispatcher, rows);
-        inbox = new Inbox(context, waiters, pages, runs, participants, queue);
+        inbox = new Inbox(context, waiters, pages, runs, participants, queue, events);
         ticks = new Ticks(context, inbox, reads, each, snapshot);
         completion = new RunCompletion(context, outbox, reads, pages, rows, batches, runs, ticks, visits);
         attempts = new Attempts(context, outbox, reads, table, passes, each, runs, completion, coordinator, visits);
@@ -400,7 +403,11 @@ public final class ShardMachine {
             }
             case ShardCommand.PageRefused(var run, var step, var refusal) ->
                 each.refused(run, step, refusal, Moment.of(now), out);
-            case ShardCommand.Matched(var run, var step, var message) -> attempts.matched(run, step, message, now, out);
+            case ShardCommand.Matched(var run, var step, var message) -> {
+                events.matched(run, message);
+                attempts.matched(run, step, message, now, out);
+            }
+            case ShardCommand.WaitsFound(var asked, var waits) -> events.found(asked, waits, out);
             case ShardCommand.Operate(var run, var operation, var by, var waiter) ->
                 handle(new ShardCommand.OperateRun(run.run().id(), operation, by, waiter), now, out);
             case ShardCommand.OperateRun(var run, var operation, var by, var effects, var waiter) ->
@@ -448,6 +455,7 @@ public final class ShardMachine {
         begin(answers, now, out);
         // A delayed message may have queued its runs.
         passes.proceed(now, out);
+        dispatcher.continueAfterEvents(out);
         queue.proceed(out);
     }
 
@@ -506,6 +514,7 @@ public final class ShardMachine {
             suspended.wake(active, now, out);
         }
         ticks.loaded(active, Moment.of(now), out);
+        events.loaded(run, active);
         runs.readAgain(run, out);
         endRead(run);
     }
@@ -525,6 +534,7 @@ public final class ShardMachine {
             members.loaded(run, null, now, out);
             jointUndo.loaded(run, null, Moment.of(now), out);
             waiters.ended(run, out);
+            events.loaded(run, null);
             if (runs.isQueued(run)) {
                 dispatcher.forget(run, out);
             }
@@ -542,9 +552,16 @@ public final class ShardMachine {
             case Envelope.PageDone done when !each.isOpen(done.run(), done.step()) -> unused.late(done, now, out);
             case Envelope.PageDone done -> {
                 each.done(done, now, out);
-                ticks.mayRest(done.run(), out);
+                childrenMayRest(done.run(), done.step(), out);
             }
             case Envelope.PageCancelled page -> completion.cancelPage(page, now, out);
+        }
+    }
+
+    private void childrenMayRest(String parent, int step, Out out) {
+        ticks.mayRest(parent, out);
+        if (each.onlyWaits(parent, step) && runs.keepsTurnForBranches(parent)) {
+            dispatcher.forget(parent, out);
         }
     }
 
@@ -572,7 +589,7 @@ public final class ShardMachine {
             case GateSignal.Yield(var run, var step, var page)
             when page != null -> {
                 each.waits(run, step, page, Moment.of(now), out);
-                ticks.mayRest(run, out);
+                childrenMayRest(run, step, out);
             }
             case GateSignal.Yield(var run, var step, var _) -> attempts.giveWay(run, step, now, out);
         }
@@ -676,6 +693,7 @@ public final class ShardMachine {
         return outbox.size() > 0
                 || timers.size() + answers.size() > 0
                 || queue.needsNudge()
+                || events.needsNudge()
                 || reads.anyFailed()
                 || passes.needsNudge()
                 || participants.size() > 0;

@@ -15,8 +15,11 @@ import kontor.kernel.shard.children.PageVisits;
 import kontor.kernel.shard.messages.DelayedMessages;
 import kontor.kernel.shard.messages.Inbox;
 import kontor.kernel.where.FilterTranslation;
+import kontor.kernel.where.WaitQueries;
+import kontor.kernel.where.Wanted;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Carries out the effects with which a shard reads the store. Each result is a command for the shard. */
 public final class ShardQueries {
@@ -90,5 +93,22 @@ public final class ShardQueries {
     public CompletionStage<ShardCommand> tick(Effect.FindTick find) {
         return store.message(Message.SCHEDULES, Inbox.tickId(find.rule(), find.tick()))
                 .thenApply(found -> new ShardCommand.TickFound(find, found.isPresent()));
+    }
+
+    /** Reads the waits that a message may end. */
+    @ApiStatus.Internal
+    public CompletionStage<ShardCommand> waits(Effect.FindWaits asked) {
+        var queries = new WaitQueries(model, store);
+        return store.message(asked.source(), asked.id())
+                .thenCompose(found -> {
+                    if (found.isEmpty()) {
+                        return CompletableFuture.completedStage(List.<WaitQueries.Match>of());
+                    }
+                    var messages = List.of(found.get().message());
+                    return queries.candidates(messages.getFirst().type(), messages)
+                            .thenApply(waits -> queries.matches(waits, messages, Wanted::matches));
+                })
+                .thenApply(matches -> new ShardCommand.WaitsFound(
+                        asked, matches.stream().map(WaitQueries.Match::waiting).toList()));
     }
 }

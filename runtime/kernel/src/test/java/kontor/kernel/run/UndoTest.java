@@ -47,9 +47,10 @@ class UndoTest {
     }
 
     private void throwsCode(String code) {
-        assertThat(host.end()).isInstanceOfSatisfying(End.Threw.class, end -> assertThat(end.code())
-                .as(end.detail())
-                .isEqualTo(code));
+        assertThat(host.end())
+                .isInstanceOfSatisfying(
+                        End.Threw.class,
+                        end -> assertThat(end.code()).as(end.detail()).isEqualTo(code));
     }
 
     @Test
@@ -210,8 +211,9 @@ class UndoTest {
             undo(() -> db.upsert($.Item, "b", $.Item.stock.plus(2)));
         });
 
-        assertThat(host.end()).isInstanceOfSatisfying(End.Stopped.class, end -> assertThat(end.code())
-                .isEqualTo("KON-5102"));
+        assertThat(host.end())
+                .isInstanceOfSatisfying(
+                        End.Stopped.class, end -> assertThat(end.code()).isEqualTo("KON-5102"));
     }
 
     @Test

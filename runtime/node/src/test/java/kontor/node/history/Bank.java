@@ -26,20 +26,15 @@ import kontor.node.change.Sources;
 /** Clients that transfer money among a few wallets, and one that keeps auditing the total. Each repeats a request until it has an answer. */
 public final class Bank implements AutoCloseable {
     /** The business that the nodes need for it. */
-    public static final Sources SOURCES = Sources.of("bank", "Bank")
-            .type(
-                    "bank.Wallet",
-                    """
+    public static final Sources SOURCES =
+            Sources.of("bank", "Bank").type("bank.Wallet", """
                     @Noun
                     public record Wallet(String id, @AtLeast(0) long cents) {
                         @Verb(reply = Sum.class) public record Transfer(@Subject String teller, String from, String to, long amount) {}
                         @Verb(reply = Sum.class) public record Audit(@Subject String teller, List<String> wallets) {}
                         public record Sum(long cents) {}
                     }
-                    """)
-            .type(
-                    "bank.Bank",
-                    """
+                    """).type("bank.Bank", """
                     public final class Bank implements Business {
                         final Rule transfer = on($.Wallet.transfer, order -> {
                             db.atomically(tx -> {

@@ -449,6 +449,7 @@ public final class ShardActor {
             case Effect.LoadNow(var run) -> load(run);
             case Effect.ReadPage page -> read(page);
             case Effect.FindTick find -> query(find, queries().tick(find));
+            case Effect.FindWaits find -> query(find, queries().waits(find));
             case Effect.Search(var wait, var until) -> search(wait, until);
             case Effect.Announce(var message) -> {
                 node.status().accepted(message.type());

@@ -149,7 +149,8 @@ public interface OperationContract extends StoreUnderTest {
         assertThat(got(store().runsOf("old", null, null, 10, null)).items()).isEmpty();
         assertThat(got(store().runsOf("new", RunState.SLEEPING, null, 10, null)).items())
                 .containsExactly(moved);
-        assertThat(got(store().due(3, at(10), at(60)))).singleElement().satisfies(due -> assertThat(due.run())
-                .isEqualTo("r-1"));
+        assertThat(got(store().due(3, at(10), at(60))))
+                .singleElement()
+                .satisfies(due -> assertThat(due.run()).isEqualTo("r-1"));
     }
 }

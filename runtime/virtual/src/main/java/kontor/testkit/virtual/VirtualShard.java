@@ -482,6 +482,7 @@ final class VirtualShard implements ShardDriver.Host {
             case Effect.LoadNow(var run) -> load(run);
             case Effect.ReadPage page -> query(() -> queries.page(page));
             case Effect.FindTick find -> query(() -> queries.tick(find));
+            case Effect.FindWaits find -> query(() -> queries.waits(find));
             case Effect.Search(var waiting, var until) -> {
                 searches.begun(waiting, until);
                 search(waiting);

@@ -68,6 +68,11 @@ public final class Compensations {
         return isReplaying() && call != Integer.MAX_VALUE && collectsBefore(call);
     }
 
+    /** Whether the run has registered one so far. */
+    public boolean hasAny() {
+        return !registered.isEmpty();
+    }
+
     void register(Task compensation) {
         registered.add(compensation);
     }

@@ -138,6 +138,9 @@ public final class BranchSteps {
         }
         var timeout = call.options().timeout();
         var until = timeout == null ? null : steps.deadline(timeout).due();
+        if (until != null && journal.compensations().isCompensating()) {
+            request.putIfAbsent(BranchPlan.UNTIL, Json.of(until));
+        }
         return steps.suspend(
                 call.kind(),
                 "",
@@ -146,7 +149,7 @@ public final class BranchSteps {
     }
 
     // A step is known by its items. Other code may have other options, and may read the results as another class.
-    private JsonNode request(BranchCall<?, ?> call) {
+    private ObjectNode request(BranchCall<?, ?> call) {
         var request = Json.object();
         var before = journal.recordedAt(journal.next());
         if (before != null && StepArguments.without(before) instanceof ObjectNode recorded) {

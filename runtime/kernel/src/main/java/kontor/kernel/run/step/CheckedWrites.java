@@ -90,7 +90,9 @@ public final class CheckedWrites {
     }
 
     public void delete(NounModel noun, String id) {
-        write(StepKind.DELETE, new EntityKey(noun, id), Json.of(null), new EntityCommand.Delete(), null);
+        var key = new EntityKey(noun, id);
+        var command = new EntityCommand.Delete();
+        write(StepKind.DELETE, key, Json.of(null), command, reads.of(key, command));
     }
 
     /** Returns the entity after the changes, or JSON null if it does not exist or does not meet the condition. */

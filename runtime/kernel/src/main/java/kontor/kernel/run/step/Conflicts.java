@@ -59,7 +59,8 @@ final class Conflicts {
                 Code.LOST_UPDATE,
                 detail + " in step " + read + otherWriter(entity, expected)
                         + ". The run has had an effect or has waited since, so it cannot compute again, and has not overwritten that change."
-                        + " Read the entity again before the write, or use db.modify(...) or db.tryUpdate(...)");
+                        + " Read the entity again before the write, or use db.modify(...), or db.tryUpdate(...) with a condition on that field."
+                        + " A retry of this run would use the same outdated value");
     }
 
     private String otherWriter(EntityKey entity, Expect expected) {
@@ -81,6 +82,7 @@ final class Conflicts {
     }
 
     private static String nameOf(Cause cause) {
-        return (Names.WRITE_RULE.equals(cause.rule()) ? "a write over HTTP" : cause.rule()) + " in run " + cause.run();
+        return (Names.WRITE_RULE.equals(cause.rule()) ? "a write over HTTP or an import" : cause.rule()) + " in run "
+                + cause.run();
     }
 }

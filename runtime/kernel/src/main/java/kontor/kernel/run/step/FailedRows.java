@@ -41,7 +41,9 @@ public final class FailedRows {
             throw new KontorException(
                     Code.ROWS_FAILED,
                     seen.path(OPEN) + " of " + all + " rows did not complete" + JointUndoSteps.named(summary)
-                            + "; retry or cancel the runs of these rows, and then retry this run, which continues after the each(...)");
+                            + (steps.journal().compensations().hasAny()
+                                    ? "; the other rows stay in effect. Catch this exception if the undo(...) of their parent must not be executed because of single rows"
+                                    : "; retry or cancel the runs of these rows, and then retry this run, which continues after the each(...)"));
         }
     }
 

@@ -26,8 +26,12 @@ final class ReadValues {
     private final Steps steps;
     private final Map<EntityKey, Read> byEntity = new HashMap<>();
 
-    /** A state, which is null if the entity did not exist, and the step that has read it. */
-    private record Read(@Nullable ObjectNode state, int step) {}
+    /**
+     * A state, which is null if the entity did not exist, and the step that has read it.
+     *
+     * @param isAsked whether the rule has asked for it; otherwise it is the answer to a write
+     */
+    private record Read(@Nullable ObjectNode state, int step, boolean isAsked) {}
 
     ReadValues(RuleModel rule, Steps steps) {
         this.rule = rule;
@@ -36,16 +40,22 @@ final class ReadValues {
 
     /** Notes the answer to the current step. */
     void read(EntityKey entity, @Nullable ObjectNode state) {
-        byEntity.put(entity, new Read(state, steps.journal().index()));
+        byEntity.put(entity, new Read(state, steps.journal().index(), true));
     }
 
-    /** Notes the run's own write, with which a later one must not conflict. It is no read of the other fields. */
+    /** Notes the run's own write, with which a later one must not conflict. Its answer does not replace a read, whose values the rule may still use. */
     void written(EntityKey entity, EntityCommand command, JsonNode after) {
         var read = byEntity.isEmpty() ? null : byEntity.remove(entity);
-        if (read != null && Translation.value(entity.noun().shape(), after) instanceof ObjectNode state) {
+        if (read == null || !read.isAsked()) {
+            if (steps.has(Guarantee.NO_LOST_UPDATES)
+                    && isAccessed(entity.noun())
+                    && Translation.value(entity.noun().shape(), after) instanceof ObjectNode state) {
+                byEntity.put(entity, new Read(state, steps.journal().index(), false));
+            }
+        } else if (Translation.value(entity.noun().shape(), after) instanceof ObjectNode state) {
             var known = read.state() == null ? state : Json.object().<ObjectNode>setAll(read.state());
             changes(entity.noun(), command).forEach(change -> known.set(change.field(), state.get(change.field())));
-            byEntity.put(entity, new Read(known, read.step()));
+            byEntity.put(entity, new Read(known, read.step(), true));
         }
     }
 
@@ -63,13 +73,16 @@ final class ReadValues {
     @Nullable
     Expect of(EntityKey entity, EntityCommand command) {
         var read = byEntity.isEmpty() || !steps.has(Guarantee.NO_LOST_UPDATES) ? null : byEntity.get(entity);
-        if (read == null) {
+        if (read == null || (read.state() == null && isDeletion(command))) {
             return null;
         }
         var fields = changes(entity.noun(), command)
                 .filter(change -> change.kind() == Change.Kind.SET || change.kind() == Change.Kind.CLEAR)
                 .map(FieldChange::field)
-                .filter(isReadByCode(entity.noun()))
+                .filter(
+                        read.isAsked() && !isDeletion(command)
+                                ? isReadByCode(entity.noun())
+                                : field -> isAccessed(entity.noun(), field))
                 .toList();
         if (fields.isEmpty()) {
             return null;
@@ -91,11 +104,32 @@ final class ReadValues {
         return field -> !onlyWritten.contains(field);
     }
 
+    /** Whether the code takes a field's value itself. Passing a whole record to an email is no reason to refuse a deletion, for example. */
+    private boolean isAccessed(NounModel noun, String field) {
+        return !field.equals("id")
+                && steps.code()
+                        .analysis()
+                        .dataOf(rule.name())
+                        .read()
+                        .contains(DataUse.nameOf(noun.shape().type()) + "." + field);
+    }
+
+    private boolean isAccessed(NounModel noun) {
+        return noun.fields().stream().anyMatch(field -> isAccessed(noun, field.name()));
+    }
+
+    private static boolean isDeletion(EntityCommand command) {
+        return command instanceof EntityCommand.Delete
+                || (command instanceof EntityCommand.Sequence(var commands)
+                        && commands.stream().anyMatch(ReadValues::isDeletion));
+    }
+
     private static Stream<FieldChange> changes(NounModel noun, EntityCommand command) {
         return switch (command) {
             case EntityCommand.Update update -> update.changes().stream();
             case EntityCommand.Put(var state) -> whole(noun, state);
             case EntityCommand.Create(var state) -> whole(noun, state);
+            case EntityCommand.Delete _ -> whole(noun, Json.object());
             case EntityCommand.Sequence(var commands) -> commands.stream().flatMap(one -> changes(noun, one));
             default -> Stream.empty();
         };

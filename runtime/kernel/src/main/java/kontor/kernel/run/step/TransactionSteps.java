@@ -1,6 +1,5 @@
 package kontor.kernel.run.step;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collection;

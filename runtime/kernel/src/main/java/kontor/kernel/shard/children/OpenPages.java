@@ -10,11 +10,13 @@ import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.RowFailure;
 import kontor.kernel.message.Wire;
+import kontor.kernel.model.Guarantees;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachPage;
 import kontor.sdk.Rule.Guarantee;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The pages of {@code each} steps whose rows are visited here, until the last of their runs has ended. */
@@ -27,8 +29,10 @@ public final class OpenPages {
         final Message message;
         final EachPage page;
 
-        /** A branch that waits keeps its place, so only the next tick of a schedule needs to know. */
+        /** A branch that waits keeps its place, so only the next tick of a schedule needs to know, or the next message of its subject. */
         final boolean reportsWaiting;
+
+        final boolean holdsSubject;
 
         int open;
         int completed;
@@ -47,10 +51,13 @@ public final class OpenPages {
             this.message = message.withoutData();
             var whole = Wire.of(message.data(), EachPage.class);
             this.page = whole.withoutParent();
-            this.reportsWaiting = !whole.branch()
-                    || (whole.message().source().equals(Message.SCHEDULES)
-                            && whole.code() != null
-                            && whole.code().release().guarantees().has(Guarantee.TICKS_WHILE_WAITING));
+            var guarantees = whole.code() == null
+                    ? Guarantees.NONE
+                    : whole.code().release().guarantees();
+            boolean isOfSchedule = whole.message().source().equals(Message.SCHEDULES);
+            this.holdsSubject = whole.branch() && !isOfSchedule && guarantees.has(Guarantee.SUBJECT_ORDER);
+            this.reportsWaiting =
+                    !whole.branch() || holdsSubject || (isOfSchedule && guarantees.has(Guarantee.TICKS_WHILE_WAITING));
             this.open = open;
             this.completed = completed;
             this.failed = failed;
@@ -83,8 +90,14 @@ public final class OpenPages {
     }
 
     /** Notes whether a row that leaves memory is stuck. */
-    public void left(RunRecord row, boolean isStuck) {
+    public void left(RunRecord row, boolean waitsForOtherRuns) {
         if (pages.get(row.message()) instanceof Page page) {
+            // Like its parent, a branch lets later messages pass if it lacks an entity, or waits long for other runs.
+            boolean isStuck = page.holdsSubject
+                    ? row.state() == RunState.RETRYING
+                            && !(row.error() != null
+                                    && Code.NO_ENTITY.is(row.error().code()))
+                    : row.state() == RunState.RETRYING || row.state() == RunState.BLOCKED || waitsForOtherRuns;
             if (isStuck) {
                 page.stuck.add(row.id());
             } else {

@@ -90,10 +90,16 @@ public final class Attempts {
                 advanced(loaded, out);
             }
         }
-        if (loaded.asks()) {
+        // Before the sends, so that a command need not queue, and after them, for the messages that it must not pass.
+        lendIfAsking(loaded, out);
+        progress.sends().forEach(send -> outbox.send(send, now, out));
+        lendIfAsking(loaded, out);
+    }
+
+    private void lendIfAsking(LoadedRun loaded, Out out) {
+        if (loaded.asks() && runs.isLoaded(loaded.run.id())) {
             runs.lend(loaded.run.id(), true, out);
         }
-        progress.sends().forEach(send -> outbox.send(send, now, out));
     }
 
     // A batch that is lined up again has done no more than before.

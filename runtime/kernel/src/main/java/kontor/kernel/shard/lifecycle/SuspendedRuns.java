@@ -6,12 +6,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import kontor.kernel.flow.Pass;
 import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Store.Due;
+import kontor.kernel.run.BranchPlan;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.JointUndo;
@@ -21,6 +23,7 @@ import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Undo;
 import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.Effect;
@@ -382,11 +385,12 @@ public final class SuspendedRuns {
     }
 
     // They are the compensation that is asked for, and would do their work twice if they were started again.
-    private boolean awaitsChildrenOfUndo(ActiveRun active) {
-        return Undo.isUnderWay(active.steps())
-                && active.steps().stream()
-                        .anyMatch(step -> (Branches.begin(step) || StepKind.EACH.is(step))
-                                && each.isOpen(active.run().id(), step.index()));
+    private Optional<StepRecord> childrenOfUndo(ActiveRun active) {
+        return active.steps().stream()
+                .filter(step -> (Branches.begin(step) || StepKind.EACH.is(step))
+                        && each.isOpen(active.run().id(), step.index()))
+                .findFirst()
+                .filter(_ -> Undo.isUnderWay(active.steps()));
     }
 
     /** Cancels a run that is not in memory, together with its waits and pages. */
@@ -397,9 +401,14 @@ public final class SuspendedRuns {
             return;
         }
         boolean undoes = Cancellations.wantUndo(run);
-        if (undoes && awaitsChildrenOfUndo(active)) {
+        if (undoes && childrenOfUndo(active).orElse(null) instanceof StepRecord call) {
+            var limit = call.request().has(BranchPlan.UNTIL)
+                    ? Instant.parse(call.request().get(BranchPlan.UNTIL).asText())
+                    : null;
+            var waiting = Cancellations.begun(run).until(RunState.WAITING, limit);
             reads.changed(run.id());
-            out.event(new ShardEvent.Moved(Cancellations.begun(run)));
+            out.event(new ShardEvent.Moved(waiting));
+            Runs.timer(waiting, out);
             return;
         }
         for (var step : active.steps()) {

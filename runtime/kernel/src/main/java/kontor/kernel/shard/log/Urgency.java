@@ -23,6 +23,7 @@ public final class Urgency {
                     Effect.Post _,
                     Effect.Load _,
                     Effect.ReadPage _,
+                    Effect.FindWaits _,
                     Effect.FindTick _ -> now();
             case Effect.Announce _, Effect.Search _, Effect.Timer _, Effect.TickTimer _, Effect.GateTimer _ -> {
                 // These can wait for the end of the run.

@@ -32,6 +32,7 @@ import kontor.kernel.shard.core.RunWaiters;
 import kontor.kernel.shard.core.ShardContext;
 import kontor.kernel.shard.core.Transition;
 import kontor.kernel.shard.entities.Participants;
+import kontor.kernel.shard.scheduling.EventPlaces;
 import kontor.kernel.shard.scheduling.RunQueue;
 import kontor.kernel.shard.scheduling.Runs;
 import kontor.sdk.KontorException;
@@ -49,6 +50,7 @@ public final class Inbox {
     private final Runs runs;
     private final Participants participants;
     private final RunQueue queue;
+    private final EventPlaces events;
 
     // The hashes of messages by their identities.
     private final RecentValues recent = new RecentValues();
@@ -60,7 +62,9 @@ public final class Inbox {
             OpenPages pages,
             Runs runs,
             Participants participants,
-            RunQueue queue) {
+            RunQueue queue,
+            EventPlaces events) {
+        this.events = events;
         this.participants = participants;
         this.context = context;
         this.waiters = waiters;
@@ -170,6 +174,7 @@ public final class Inbox {
                 runs.fail(run, message, error, out);
             }
         }
+        events.accepted(message);
     }
 
     /** The runs of a message, and by their ids the errors of those that fail without executing. */

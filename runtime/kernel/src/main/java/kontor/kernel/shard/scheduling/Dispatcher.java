@@ -45,6 +45,7 @@ public final class Dispatcher {
     private final Turns turns;
     private final RunQueue queue;
     private final TurnOrder order;
+    private final EventPlaces events;
     private final PendingReads reads;
     private final PassTable table;
     private final Passes passes;
@@ -58,6 +59,7 @@ public final class Dispatcher {
             Turns turns,
             RunQueue queue,
             TurnOrder order,
+            EventPlaces events,
             PendingReads reads,
             PassTable table,
             Passes passes,
@@ -69,6 +71,7 @@ public final class Dispatcher {
         this.turns = turns;
         this.queue = queue;
         this.order = order;
+        this.events = events;
         this.reads = reads;
         this.table = table;
         this.passes = passes;
@@ -94,7 +97,8 @@ public final class Dispatcher {
             return Hold.by(Reason.RATE);
         }
         if (!place.hasTurn()) {
-            return new Hold(Reason.TURN, place.lane.order.holders().getFirst().run, null);
+            var holder = place.lane.order.holders().getFirst();
+            return new Hold(Reason.TURN, events.isPlaceholder(holder) ? null : holder.run, null);
         }
         if (!hasRoom && queue.lackOf(place) instanceof Reason lack) {
             return Hold.by(lack);
@@ -124,7 +128,7 @@ public final class Dispatcher {
         reads.changed(run.id());
         var rule = context.model().ruleOf(run);
         boolean sharesTurns = order.sharesTurns(run);
-        var known = sharesTurns ? order.placeOf(run) : turns.find(run.id());
+        var known = sharesTurns ? order.placeOf(run, loaded.message.cause()) : turns.find(run.id());
         var hasPass = table.has(run.id());
         // A run that kept its turn before its rule had gates passes none: runs with permits may be waiting for it.
         var gated = (hasPass || (passes.controls(run, rule) && (known == null || sharesTurns || !known.isPastGates)))
@@ -190,6 +194,7 @@ public final class Dispatcher {
         var before = place.stage;
         queue.move(place, Stage.KEPT);
         place.lends = false;
+        place.waitsForBranches = false;
         place.need = need(loaded, rule, before.isQueued() && place.need == Need.MEMORY_AND_PACE);
         place.bytes = loaded.bytes();
         place.isUntouched = loaded.isUntouched();
@@ -305,6 +310,13 @@ public final class Dispatcher {
         }
     }
 
+    /** Lets the runs continue that have waited for those which an earlier event wakes. */
+    public void continueAfterEvents(Out out) {
+        for (var place = events.proceed(out); place != null; place = events.proceed(out)) {
+            forget(place.run, out);
+        }
+    }
+
     /** Takes its place from a run that is not in memory, and gives its turn to the next. */
     public void forget(String run, Out out) {
         if (turns.find(run) instanceof Place place) {
@@ -332,6 +344,9 @@ public final class Dispatcher {
     /** Lets the runs go on that have got the turn. */
     private void proceed(List<Place> granted, Out out) {
         for (var next : granted) {
+            if (events.granted(next)) {
+                continue;
+            }
             if (loadedRuns.find(next.run) instanceof LoadedRun loaded) {
                 decide(loaded, next, true, false, out);
             } else if (next.stage == Stage.STORED) {

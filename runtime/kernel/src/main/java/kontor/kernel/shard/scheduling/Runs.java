@@ -32,6 +32,7 @@ import kontor.kernel.shard.gates.PassTable;
 import kontor.kernel.shard.gates.Passes;
 import kontor.kernel.shard.scheduling.Turns.Place;
 import kontor.kernel.shard.scheduling.Turns.Stage;
+import kontor.sdk.Rule;
 import org.jspecify.annotations.Nullable;
 
 /** Hands a shard's runs to the {@link Dispatcher}, and takes them out of memory again with their turns and permits. */
@@ -99,6 +100,11 @@ public final class Runs {
         return turns.find(run) != null;
     }
 
+    /** Whether a run that waits for branches still has its shared turn. */
+    public boolean keepsTurnForBranches(String run) {
+        return turns.find(run) instanceof Place place && place.waitsForBranches;
+    }
+
     public boolean hasTurn(String run) {
         return turns.find(run) instanceof Place place && place.hasTurn();
     }
@@ -163,7 +169,7 @@ public final class Runs {
             return;
         }
         for (var pass : table.all()) {
-            if (turns.find(pass.run()) == null) {
+            if (turns.find(pass.run()) == null || keepsTurnForBranches(pass.run())) {
                 passes.waitsForPausedBranches(pass, now, out);
                 out.boundary();
             }
@@ -221,7 +227,17 @@ public final class Runs {
         if (!loaded.run.state().ended()) {
             passes.tellParent(loaded, now, out);
         }
-        dispatcher.forget(loaded.run.id(), out);
+        if (resting == Status.EXECUTING
+                && loaded.run.has(Rule.Guarantee.SUBJECT_ORDER)
+                && order.sharesTurns(loaded.run)
+                && turns.find(loaded.run.id()) instanceof Place place) {
+            // Its branches are at work for it, and may send commands about its subject.
+            keep(place.run);
+            place.waitsForBranches = true;
+            dispatcher.lend(place, true, out);
+        } else {
+            dispatcher.forget(loaded.run.id(), out);
+        }
         if (loaded.run.state().ended()) {
             reads.undefer(loaded.run.id());
         } else {

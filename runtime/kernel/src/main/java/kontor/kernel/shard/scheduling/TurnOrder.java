@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import kontor.kernel.flow.Pass;
+import kontor.kernel.message.Cause;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.run.RunRecord;
@@ -26,8 +27,11 @@ public final class TurnOrder {
     private final RunQueue queue;
     private final PassTable table;
     private final Passes passes;
+    private final EventPlaces events;
 
-    public TurnOrder(ShardContext context, Turns turns, RunQueue queue, PassTable table, Passes passes) {
+    public TurnOrder(
+            ShardContext context, Turns turns, RunQueue queue, PassTable table, Passes passes, EventPlaces events) {
+        this.events = events;
         this.context = context;
         this.turns = turns;
         this.queue = queue;
@@ -63,11 +67,22 @@ public final class TurnOrder {
 
     /** Returns the place of a run. One that has none joins the end of its order. */
     Place placeOf(RunRecord run) {
+        return placeOf(run, null);
+    }
+
+    /** The same, given the cause of its message. */
+    Place placeOf(RunRecord run, @Nullable Cause cause) {
         if (turns.find(run.id()) instanceof Place place) {
             return place;
         }
         var claim = sharesTurns(run) ? claimOf(ListedRun.of(run)) : Claim.PLAIN;
-        return join(run.id(), run.rule(), run.subject(), run.startedAt(), takesTurns(run) ? claim : null);
+        return join(
+                run.id(),
+                run.rule(),
+                run.subject(),
+                run.startedAt(),
+                takesTurns(run) ? claim : null,
+                cause == null || cause.run() == null ? null : turns.find(cause.run()));
     }
 
     private Claim claimOf(ListedRun run) {
@@ -84,18 +99,29 @@ public final class TurnOrder {
     }
 
     /** The claim is null for a run that takes no turns. */
-    private Place join(String run, String rule, String subject, Instant accepted, @Nullable Claim claim) {
+    private Place join(
+            String run, String rule, String subject, Instant accepted, @Nullable Claim claim, @Nullable Place sender) {
+        var mailbox = mailboxOf(rule, subject);
         var place = turns.join(
                 run,
                 context.model().firstNameOf(rule),
                 subject,
                 accepted,
-                mailboxOf(rule, subject),
+                mailbox,
                 Objects.requireNonNullElse(claim, Claim.PLAIN));
-        if (claim != null && mayHoldPermits(run, rule)) {
-            place.lane.order.grant(place);
-        } else if (claim != null) {
-            place.lane.order.add(place);
+        if (claim == null) {
+            return place;
+        }
+        var order = place.lane.order;
+        var ofEvent = mailbox == null ? null : events.placeFor(run, mailbox);
+        if (mayHoldPermits(run, rule)) {
+            order.grant(place);
+        } else if (ofEvent != null && ofEvent.lane.order == order) {
+            order.addBefore(ofEvent, place);
+        } else if (mailbox != null && sender != null && sender.lane.order == order && sender.hasTurn()) {
+            order.addSentBy(sender, place);
+        } else {
+            order.add(place);
         }
         return place;
     }
@@ -146,7 +172,10 @@ public final class TurnOrder {
                 && !passes.controls(stored, context.model().ruleOf(stored))) {
             return goesAhead(stored) ? null : stored.startedAt();
         }
-        var since = stored.state() == RunState.RUNNING ? stored.wakeAt() : now;
+        var woken = mailboxOf(stored.rule(), stored.subject()) instanceof Mailbox mailbox
+                ? events.wokenAt(stored.id(), mailbox)
+                : null;
+        var since = stored.state() == RunState.RUNNING ? stored.wakeAt() : Objects.requireNonNullElse(woken, now);
         return (!table.has(stored.id()) || sharesTurns(stored)) && isBehindAnother(stored) ? since : null;
     }
 
@@ -192,7 +221,8 @@ public final class TurnOrder {
                     && keepsTurnAtGate(pass.rule())
                     && !pass.route().isEmpty()
                     && pass.route().getFirst().gate().isTurn()) {
-                join(pass.run(), pass.rule(), pass.route().getFirst().gate().key(), now, Claim.PLAIN).lends = true;
+                join(pass.run(), pass.rule(), pass.route().getFirst().gate().key(), now, Claim.PLAIN, null).lends =
+                        true;
             }
         }
     }
@@ -215,6 +245,6 @@ public final class TurnOrder {
     private Place restored(ListedRun run, boolean takesTurns) {
         return turns.find(run.id()) instanceof Place place
                 ? place
-                : join(run.id(), run.rule(), run.subject(), run.startedAt(), takesTurns ? claimOf(run) : null);
+                : join(run.id(), run.rule(), run.subject(), run.startedAt(), takesTurns ? claimOf(run) : null, null);
     }
 }

@@ -1,8 +1,10 @@
 package kontor.kernel.shard.scheduling;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,9 @@ final class TurnQueue<M extends TurnQueue.Member> {
     private final List<M> holders = new ArrayList<>(1);
     private final SequencedSet<M> waiting = LinkedHashSet.newLinkedHashSet(1);
     private final SequencedSet<M> commands = LinkedHashSet.newLinkedHashSet(1);
+
+    /** The waiting runs whose messages a holder has sent, which its own command must not pass. */
+    private final Map<M, List<M>> sent = HashMap.newHashMap(0);
 
     /** How many lanes use it. */
     int lanes;
@@ -62,10 +67,38 @@ final class TurnQueue<M extends TurnQueue.Member> {
 
     /** Adds a run at the end. It may get the turn at once, but no other run does. */
     void add(M run) {
-        if (holders.isEmpty() || (waiting.isEmpty() && sharesMessage(run)) || mayBorrow(run)) {
+        if (holders.isEmpty()
+                || (waiting.isEmpty() && sharesMessage(run))
+                || (run.claim.isCommand() && mayBorrow(run))) {
             grant(run);
         } else {
             enqueue(run, false);
+        }
+    }
+
+    /** Adds a run whose message a holder has sent. With a command, the holder's earlier messages may borrow the turn too, and go first. */
+    void addSentBy(M holder, M run) {
+        if (!run.claim.isCommand()) {
+            add(run);
+            sent.computeIfAbsent(holder, _ -> new ArrayList<>(1)).add(run);
+        } else if (sent.remove(holder) instanceof List<M> earlier) {
+            earlier.stream().filter(waiting::contains).forEach(commands::add);
+            enqueue(run, false);
+        } else {
+            add(run);
+        }
+    }
+
+    /** Adds a run just before another, and gives it that one's turn. */
+    void addBefore(M other, M run) {
+        if (other.hasTurn()) {
+            putFirst(other);
+            grant(run);
+        } else {
+            var earlier = waiting.stream().takeWhile(one -> one != other).toList();
+            waiting.addFirst(run);
+            run.waits = true;
+            earlier.reversed().forEach(waiting::addFirst);
         }
     }
 
@@ -99,6 +132,7 @@ final class TurnQueue<M extends TurnQueue.Member> {
         waiting.remove(run);
         commands.remove(run);
         holders.remove(run);
+        sent.remove(run);
         run.waits = false;
         return handOn();
     }
@@ -137,8 +171,6 @@ final class TurnQueue<M extends TurnQueue.Member> {
 
     private boolean mayBorrow(M run) {
         var rule = run.claim.strictRule();
-        return run.claim.isCommand()
-                && allLend()
-                && (rule == null || holders.stream().noneMatch(one -> rule.equals(one.claim.strictRule())));
+        return allLend() && (rule == null || holders.stream().noneMatch(one -> rule.equals(one.claim.strictRule())));
     }
 }

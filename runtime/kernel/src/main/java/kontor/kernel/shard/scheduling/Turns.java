@@ -112,6 +112,9 @@ public final class Turns {
 
         /** Whether an operator has retried it during a pause. */
         boolean isRetry;
+        /** Whether it keeps its turn while its branches are at work. */
+        boolean waitsForBranches;
+
         /** Whether it is known to have taken no step, so that it loses nothing with its turn. */
         boolean isUntouched;
 

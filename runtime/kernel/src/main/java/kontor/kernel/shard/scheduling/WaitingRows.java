@@ -2,7 +2,6 @@ package kontor.kernel.shard.scheduling;
 
 import java.time.Instant;
 import kontor.kernel.flow.GateSignal;
-import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.Out;
 import kontor.kernel.shard.children.OpenPages;
@@ -36,9 +35,7 @@ public final class WaitingRows {
     public void left(LoadedRun loaded, Instant now, Out out) {
         var run = loaded.run;
         if (run.row() != null) {
-            pages.left(
-                    run,
-                    run.state() == RunState.RETRYING || run.state() == RunState.BLOCKED || loaded.waitsForOtherRuns());
+            pages.left(run, loaded.waitsForOtherRuns());
             report(run.message(), now, out);
         }
     }

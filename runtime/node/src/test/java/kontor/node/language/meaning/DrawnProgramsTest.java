@@ -41,7 +41,7 @@ class DrawnProgramsTest {
     @Test
     @Simulator
     void inARehearsal() {
-        Seeds.first(SEEDS).forEach(DrawnProgramsTest::rehearse);
+        Seeds.first(SEEDS, 2526).forEach(DrawnProgramsTest::rehearse);
     }
 
     @Test

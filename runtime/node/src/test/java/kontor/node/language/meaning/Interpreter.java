@@ -266,12 +266,11 @@ final class Interpreter {
 
     // Every branch ends with a line.
     private boolean hasWrittenToday(World world, Inner.Join join, int item) {
-        int label =
-                switch (join.fork().branches().get(item).getLast()) {
-                    case Note note -> note.label();
-                    case Next next -> next.label();
-                    default -> -1;
-                };
+        int label = switch (join.fork().branches().get(item).getLast()) {
+            case Note note -> note.label();
+            case Next next -> next.label();
+            default -> -1;
+        };
         return lines.stream()
                 .limit(world.written)
                 .anyMatch(line -> line.startsWith(label + ":") && line.endsWith(" day " + world.day));

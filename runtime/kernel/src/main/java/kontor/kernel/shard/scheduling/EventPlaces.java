@@ -1,0 +1,314 @@
+package kontor.kernel.shard.scheduling;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import kontor.kernel.Names;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Deployment;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.port.Store.Waiting;
+import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunState;
+import kontor.kernel.run.WaitKey;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.core.PendingReads;
+import kontor.kernel.shard.core.ShardContext;
+import kontor.kernel.shard.scheduling.Turns.Mailbox;
+import kontor.kernel.shard.scheduling.Turns.Place;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the place of an event in the shared order of its subject, for the runs that it wakes. The shard does not know its waits, and learns of a match
+ * only after later messages may have come. So a placeholder precedes these. When it has the turn, it looks the waits up, and it leaves once their
+ * runs have queued before it. An event that no message follows costs no lookup. Nothing is stored.
+ */
+public final class EventPlaces {
+    /** After this time an event has woken its runs, or the store is failing and they must not hold up their subject. */
+    private static final Duration PATIENCE = RunHost.PATIENCE;
+
+    /** A subject may have thousands of events a second, each of which would need a lookup before the next run. */
+    private static final int MAX_UNFOLLOWED = 100;
+
+    private final ShardContext context;
+    private final Turns turns;
+    private final PendingReads reads;
+    private final Map<String, List<Event>> byMessage = new HashMap<>();
+    private final Map<String, List<Event>> byRun = new HashMap<>();
+    private final Map<Place, Event> byPlace = new HashMap<>();
+
+    /** The events that have no placeholder yet. */
+    private final Map<Mailbox, Deque<Event>> unfollowed = new HashMap<>();
+
+    private final SequencedSet<Event> expiring = new LinkedHashSet<>();
+    private final SequencedSet<Event> lookingUp = new LinkedHashSet<>();
+    private final Deque<Effect.FindWaits> unasked = new ArrayDeque<>();
+    private final Deque<Place> finished = new ArrayDeque<>();
+
+    /** For each type, one rule of each business that shares its turns and may wait for it. */
+    private final Map<String, List<RuleModel>> waiters = new HashMap<>();
+
+    private @Nullable Model known;
+
+    private static final class Event {
+        final Effect.FindWaits message;
+        final Mailbox mailbox;
+        final String rule;
+        final Instant accepted;
+
+        /** The runs that it may wake and that have not queued yet, each with the step of its wait if it has not received the event. */
+        final Map<String, Integer> expected = new HashMap<>();
+
+        @Nullable
+        Place place;
+
+        Instant until;
+        boolean isLookedUp;
+
+        Event(Message message, RuleModel rule, Instant accepted) {
+            this.message = new Effect.FindWaits(message.source(), message.id());
+            this.mailbox = new Mailbox(rule.business(), message.subject());
+            this.rule = rule.name();
+            this.accepted = accepted;
+            this.until = accepted.plus(PATIENCE);
+        }
+
+        String key() {
+            return keyOf(message.source(), message.id());
+        }
+    }
+
+    public EventPlaces(ShardContext context, Turns turns, PendingReads reads) {
+        this.context = context;
+        this.turns = turns;
+        this.reads = reads;
+    }
+
+    private static String keyOf(String source, String id) {
+        return source + "\n" + id;
+    }
+
+    /** Notes a message whose own runs have queued. */
+    public void accepted(Message message) {
+        for (var rule : waitersOf(message.type())) {
+            var event = new Event(message, rule, context.now());
+            byMessage.computeIfAbsent(event.key(), _ -> new ArrayList<>(1)).add(event);
+            expiring.add(event);
+            var recent = unfollowed.computeIfAbsent(event.mailbox, _ -> new ArrayDeque<>(1));
+            recent.add(event);
+            if (recent.size() > MAX_UNFOLLOWED) {
+                drop(recent.getFirst());
+            }
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Each deployment has its own instance.
+    private List<RuleModel> waitersOf(String type) {
+        var model = context.model();
+        if (known != model) {
+            known = model;
+            waiters.clear();
+        }
+        return waiters.computeIfAbsent(
+                type,
+                _ -> model.rules().stream()
+                        .filter(rule -> rule.sharesTurns()
+                                && mayAwait(model.deployment().awaitedBy(Deployment.OWN, rule.name()), type))
+                        .collect(Collectors.toMap(RuleModel::business, rule -> rule, (first, _) -> first, TreeMap::new))
+                        .values()
+                        .stream()
+                        .toList());
+    }
+
+    private static boolean mayAwait(Set<String> awaited, String type) {
+        return awaited.contains(type) || (type.equals(Names.TASK_COMPLETED) && awaited.contains(Names.OWN_TASKS));
+    }
+
+    /** Notes that a run has received a message. */
+    public void matched(String run, Message message) {
+        if (!byMessage.isEmpty() && turns.find(run) == null) {
+            byMessage
+                    .getOrDefault(keyOf(message.source(), message.id()), List.of())
+                    .forEach(event -> expect(event, run, -1));
+        }
+    }
+
+    private void expect(Event event, String run, int step) {
+        if (event.expected.put(run, step) == null) {
+            byRun.computeIfAbsent(run, _ -> new ArrayList<>(1)).add(event);
+        }
+    }
+
+    // --- the order
+
+    /** Returns the placeholder before which a run queues, or null if it joins the end. In that case it adds those that must precede the run. */
+    @Nullable
+    Place placeFor(String run, Mailbox mailbox) {
+        var own = eventOf(run, mailbox);
+        var earlier = unfollowed.get(mailbox);
+        while (earlier != null
+                && !earlier.isEmpty()
+                && (own == null || own.place == null)
+                && earlier.getFirst() != own) {
+            follow(earlier.removeFirst());
+        }
+        if (earlier != null && earlier.isEmpty()) {
+            unfollowed.remove(mailbox);
+        }
+        return own == null ? null : own.place;
+    }
+
+    /** Returns when the event was accepted that has woken a run; null if the run takes no event's place. */
+    @Nullable
+    Instant wokenAt(String run, Mailbox mailbox) {
+        return eventOf(run, mailbox) instanceof Event event ? event.accepted : null;
+    }
+
+    private @Nullable Event eventOf(String run, Mailbox mailbox) {
+        return byRun.getOrDefault(run, List.of()).stream()
+                .filter(event -> event.mailbox.equals(mailbox))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void follow(Event event) {
+        expiring.remove(event);
+        var name = event.mailbox.business() + "\n" + event.key();
+        var place = turns.join(
+                name,
+                context.model().firstNameOf(event.rule),
+                event.mailbox.subject(),
+                event.accepted,
+                event.mailbox,
+                TurnQueue.Claim.PLAIN);
+        event.place = place;
+        byPlace.put(place, event);
+        place.lane.order.add(place);
+        if (place.hasTurn()) {
+            granted(place);
+        }
+    }
+
+    boolean isPlaceholder(Place place) {
+        return byPlace.containsKey(place);
+    }
+
+    /** Notes that a place has got the turn, and returns whether it is a placeholder. */
+    boolean granted(Place place) {
+        var event = byPlace.isEmpty() ? null : byPlace.get(place);
+        if (event != null && !lookingUp.contains(event) && !event.isLookedUp) {
+            event.until = context.now().plus(PATIENCE);
+            lookingUp.add(event);
+            unasked.add(event.message);
+        }
+        return event != null;
+    }
+
+    // --- lookups
+
+    /** Takes the waits of this shard that a message may end. */
+    public void found(Effect.FindWaits asked, List<Waiting> waits, Out out) {
+        for (var event : List.copyOf(byMessage.getOrDefault(keyOf(asked.source(), asked.id()), List.of()))) {
+            if (lookingUp.contains(event) && !event.isLookedUp) {
+                event.isLookedUp = true;
+                for (var wait : waits) {
+                    if (wait.shard() == context.shard()
+                            && turns.find(wait.run()) == null
+                            && !event.expected.containsKey(wait.run())) {
+                        // The lookup may be outdated, and does not say to which subject the run belongs.
+                        expect(event, wait.run(), WaitKey.of(wait.step()).step());
+                        reads.request(wait.run(), out);
+                    }
+                }
+                dropIfServed(event);
+            }
+        }
+    }
+
+    /** Notes that a run has been read and handled; {@code active} is null if it does not exist. */
+    public void loaded(String run, @Nullable ActiveRun active) {
+        for (var event : byRun.isEmpty() ? List.<Event>of() : List.copyOf(byRun.getOrDefault(run, List.of()))) {
+            if (active == null || !isAboutToWake(active, event)) {
+                event.expected.remove(run);
+                remove(byRun, run, event);
+                dropIfServed(event);
+            }
+        }
+    }
+
+    private boolean isAboutToWake(ActiveRun active, Event event) {
+        var run = active.run();
+        int wait = event.expected.getOrDefault(run.id(), -1);
+        return turns.find(run.id()) == null
+                && run.state() == RunState.WAITING
+                && !run.isCancelling()
+                && run.row() == null
+                && run.subject().equals(event.mailbox.subject())
+                && context.model().rule(run.rule()) instanceof RuleModel rule
+                && rule.sharesTurns()
+                && rule.business().equals(event.mailbox.business())
+                && (context.pauses().isNodePaused()
+                        || active.steps().stream().anyMatch(step -> step.index() == wait && step.outcome() == null));
+    }
+
+    private void dropIfServed(Event event) {
+        if (event.expected.isEmpty() && (event.place == null ? !expiring.contains(event) : event.isLookedUp)) {
+            drop(event);
+        }
+    }
+
+    private void drop(Event event) {
+        event.expected.keySet().forEach(run -> remove(byRun, run, event));
+        remove(byMessage, event.key(), event);
+        remove(unfollowed, event.mailbox, event);
+        expiring.remove(event);
+        lookingUp.remove(event);
+        if (event.place instanceof Place place && byPlace.remove(place) != null) {
+            finished.add(place);
+        }
+    }
+
+    private static <K, C extends Collection<Event>> void remove(Map<K, C> events, K key, Event event) {
+        events.computeIfPresent(key, (_, all) -> all.remove(event) && all.isEmpty() ? null : all);
+    }
+
+    /** Gives up the events that have waited too long, and begins the lookups. Returns a placeholder that is no longer needed, or null. */
+    @Nullable
+    Place proceed(Out out) {
+        while (!expiring.isEmpty() && !expiring.getFirst().until.isAfter(context.now())) {
+            dropIfServed(expiring.removeFirst());
+        }
+        while (!lookingUp.isEmpty() && !lookingUp.getFirst().until.isAfter(context.now())) {
+            var event = lookingUp.getFirst();
+            if (context.pauses().isNodePaused()) {
+                event.until = context.now().plus(PATIENCE);
+                lookingUp.addLast(event);
+            } else {
+                drop(event);
+            }
+        }
+        while (!unasked.isEmpty()) {
+            out.effect(unasked.remove());
+        }
+        return finished.poll();
+    }
+
+    /** Whether a placeholder has the turn, and so needs its time limit. */
+    public boolean needsNudge() {
+        return !lookingUp.isEmpty();
+    }
+}
