@@ -70,6 +70,7 @@ public final class Rehearsal {
     private int orders;
     private @Nullable Playthrough played;
     private @Nullable ManyOrders disturbed;
+    private @Nullable String unplayedFrom;
 
     private Rehearsal(BusinessCode code, List<Class<? extends Business>> businesses) {
         this.rendersMail = businesses.stream().map(Edition::of).anyMatch(Edition::rendersMailInRehearsals);
@@ -140,6 +141,16 @@ public final class Rehearsal {
 
     private Rehearsal add(StoryEvent event) {
         events.add(event);
+        // Shared fixtures give rows to tests that may not need them.
+        boolean acts = event instanceof StoryEvent.When
+                || event instanceof StoryEvent.WhenAs
+                || event instanceof StoryEvent.WhenSeeing
+                || event instanceof StoryEvent.WhenAll
+                || event instanceof StoryEvent.After
+                || event instanceof StoryEvent.Until;
+        if (acts && unplayedFrom == null) {
+            unplayedFrom = UnplayedStories.begin();
+        }
         played = null;
         return this;
     }
@@ -327,6 +338,10 @@ public final class Rehearsal {
     // --- the outcome
 
     private Rehearsed end() {
+        if (unplayedFrom != null) {
+            UnplayedStories.played(unplayedFrom);
+            unplayedFrom = null;
+        }
         if (played == null) {
             played = playAll(crashSeed == null || crashing ? CrashAt.never() : CrashAt.random(crashSeed));
             disturbed = orders == 0 ? null : new ManyOrders(orders, this::disturb);
