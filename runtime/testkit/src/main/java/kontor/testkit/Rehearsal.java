@@ -56,6 +56,7 @@ public final class Rehearsal {
 
     private final BusinessCode code;
     private final boolean rendersMail;
+    private final boolean failsFetches;
     private final Model model;
     private final List<StoryEvent> events = new ArrayList<>();
     private final Map<String, OutsideWorld.Answer> answers = new LinkedHashMap<>();
@@ -74,6 +75,7 @@ public final class Rehearsal {
 
     private Rehearsal(BusinessCode code, List<Class<? extends Business>> businesses) {
         this.rendersMail = businesses.stream().map(Edition::of).anyMatch(Edition::rendersMailInRehearsals);
+        this.failsFetches = businesses.stream().map(Edition::of).anyMatch(Edition::failsStubbedFetches);
         this.code = code;
         this.model = code.model();
         // The daily searches at Stripe would add runs and calls to stories in which they can find nothing.
@@ -282,7 +284,8 @@ public final class Rehearsal {
 
     /** Sets an answer that depends on the number of the call, from 1. It may throw, as a connector does. */
     public Rehearsal answeringEach(String connector, String operation, OutsideWorld.Answer answer) {
-        answers.put(connector + "." + operation, answer);
+        var name = connector + "." + operation;
+        answers.put(name, name.equals(StubbedFetch.OPERATION) ? new StubbedFetch(answer, failsFetches) : answer);
         played = null;
         return this;
     }

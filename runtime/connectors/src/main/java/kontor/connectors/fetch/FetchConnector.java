@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import kontor.connectors.Connections;
 import kontor.connectors.OnFirstUse;
 import kontor.kernel.port.Connector;
+import kontor.kernel.port.FetchFailures;
 import kontor.kernel.port.Tracing;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -35,8 +36,6 @@ public final class FetchConnector implements Connector {
     public static final String NAME = "fetch";
 
     private static final int MAX_REDIRECTS = 5;
-    // Timeout, too early, too many requests: the same request may succeed later.
-    private static final Set<Integer> TRANSIENT = Set.of(408, 425, 429);
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
     private final Duration timeout;
@@ -202,15 +201,11 @@ public final class FetchConnector implements Connector {
 
     private static JsonNode answer(Response response, String what, Reader reader) throws IOException {
         var status = response.code();
-        if (status < 400) {
+        if (!FetchFailures.isFailure(status)) {
             return reader.read(response, what);
         }
         var said = what + " answered " + status + ": " + ResponseReader.excerpt(response);
-        if (status >= 500 || TRANSIENT.contains(status)) {
-            var after = response.header("Retry-After");
-            throw new IOException(said + (after == null ? "" : " (asks to wait " + after + ")"));
-        }
-        throw new KontorException(Code.FETCH_REFUSED, said);
+        throw FetchFailures.refusal(status, said, response.header("Retry-After"));
     }
 
     private static String describe(String method, HttpUrl url) {

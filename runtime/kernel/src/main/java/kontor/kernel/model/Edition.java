@@ -52,6 +52,11 @@ public enum Edition {
         return this == SECOND ? policy.narrowed() : policy;
     }
 
+    /** Whether a stubbed response with a status of 400 or more fails its call, as a real one does. */
+    public boolean failsStubbedFetches() {
+        return this == SECOND;
+    }
+
     /** Whether a rehearsal renders emails, and fails if it cannot. */
     public boolean rendersMailInRehearsals() {
         return this == SECOND;
