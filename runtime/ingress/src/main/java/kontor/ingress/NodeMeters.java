@@ -69,6 +69,7 @@ public final class NodeMeters implements Meters {
             Map<RunState, Counter> ended,
             Counter retries,
             Counter skipped,
+            Counter missed,
             Timer duration,
             AtomicLong queued,
             Counter committed,
@@ -120,13 +121,22 @@ public final class NodeMeters implements Meters {
                 rule);
         var skipped = counter(
                 "schedule.ticks.skipped", "Ticks that passed while a run of their rule was in progress", "rule", rule);
+        var missed =
+                counter("schedule.ticks.missed", "Ticks of an outage that gave way to the latest one", "rule", rule);
         var queued = new AtomicLong();
         Gauge.builder("kontor.runs.queued", queued::get)
                 .description("Runs that flow control holds back")
                 .tag("rule", rule)
                 .register(registry);
         return new RuleMeters(
-                ended, retries, skipped, took, queued, transactions(rule, "committed"), transactions(rule, "refused"));
+                ended,
+                retries,
+                skipped,
+                missed,
+                took,
+                queued,
+                transactions(rule, "committed"),
+                transactions(rule, "refused"));
     }
 
     private Counter transactions(String rule, String outcome) {
@@ -188,6 +198,11 @@ public final class NodeMeters implements Meters {
     @Override
     public void skipped(String rule) {
         rules.get(rule).skipped.increment();
+    }
+
+    @Override
+    public void missed(String rule, int ticks) {
+        rules.get(rule).missed.increment(ticks);
     }
 
     @Override

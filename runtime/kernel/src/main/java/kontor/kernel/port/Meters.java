@@ -28,6 +28,9 @@ public interface Meters {
     /** A rule's tick was skipped, because the run of an earlier tick is still open. */
     default void skipped(String rule) {}
 
+    /** This many ticks of a rule have passed during an outage, and will not run. */
+    default void missed(String rule, int ticks) {}
+
     /** The number of a rule's runs that wait at a gate has changed by this amount. */
     default void queued(String rule, long change) {}
 

@@ -98,6 +98,17 @@ public sealed interface Effect {
     /** Set the timer of a rule's schedule. */
     record TickTimer(String rule, Instant at) implements Effect {}
 
+    /**
+     * Reports ticks that will never run, because only the latest of the missed ones does.
+     *
+     * @param count at most {@link #MOST}
+     */
+    @ApiStatus.Internal
+    record TicksMissed(String rule, Instant first, Instant latest, int count) implements Effect {
+        /** Counting ends here, because it holds up the shard. */
+        public static final int MOST = 1_000;
+    }
+
     /** Set the timer of the shard's gates, in place of an earlier one. */
     record GateTimer(Instant at) implements Effect {}
 

@@ -79,6 +79,20 @@ class ScheduleTicksTest {
     }
 
     @Test
+    void theTicksThatGiveWayToTheLatestAreReported() {
+        var harness = afterAGap("latest");
+        assertThat(harness.effects(Effect.TicksMissed.class))
+                .containsExactly(new Effect.TicksMissed("Clock.latest", at("08:00"), at("10:00"), 2));
+
+        returns(harness);
+        due(harness, "latest", "11:30");
+
+        assertThat(ticks(harness)).containsExactly("10:00", "11:00");
+        assertThat(harness.effects(Effect.TicksMissed.class)).isEmpty();
+        assertThat(afterAGap("none").effects(Effect.TicksMissed.class)).isEmpty();
+    }
+
+    @Test
     void afterAGapAllTicksAreRunOneAfterTheOther() {
         var harness = afterAGap("all");
 

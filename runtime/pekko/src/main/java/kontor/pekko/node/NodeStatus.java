@@ -16,7 +16,9 @@ import java.util.stream.IntStream;
 import kontor.kernel.port.Meters;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.ShardEvent;
+import kontor.sdk.spi.Code;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -137,6 +139,20 @@ public final class NodeStatus {
                     skipped.rule(),
                     skipped.tick());
         }
+    }
+
+    /** Logs and counts the ticks that an outage has cost a schedule. */
+    public void missed(Effect.TicksMissed ticks) {
+        meters.missed(ticks.rule(), ticks.count());
+        LOG.warn(
+                "{} schedule {}: {}{} missed from {} on will not run, only the tick of {}. If each tick has work of its own,"
+                        + " catch up on it by hand, and give the rule .missed(Missed.ALL)",
+                Code.TICKS_MISSED,
+                ticks.rule(),
+                ticks.count() == Effect.TicksMissed.MOST ? "at least " : "",
+                ticks.count() == 1 ? "1 tick" : ticks.count() + " ticks",
+                ticks.first(),
+                ticks.latest());
     }
 
     private void moved(RunRecord run) {

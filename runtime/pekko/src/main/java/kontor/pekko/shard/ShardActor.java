@@ -445,6 +445,7 @@ public final class ShardActor {
             case Effect.Acknowledge(var to, var taken) -> route(to, new ShardCommand.Acknowledged(shard, taken));
             case Effect.Timer(var due) -> scheduler.tell(due);
             case Effect.TickTimer _, Effect.GateTimer _ -> scheduler.tell(effect);
+            case Effect.TicksMissed missed -> node.status().missed(missed);
             case Effect.Load(var run) -> load(run);
             case Effect.LoadNow(var run) -> load(run);
             case Effect.ReadPage page -> read(page);

@@ -478,6 +478,9 @@ final class VirtualShard implements ShardDriver.Host {
             case Effect.Timer(var due) -> timer(due);
             case Effect.TickTimer tick -> setAlarm(new ShardCommand.TickDue(tick.rule()), tick.at());
             case Effect.GateTimer(var at) -> setAlarm(new ShardCommand.GatesDue(), at);
+            case Effect.TicksMissed _ -> {
+                // A virtual node has neither a log nor metrics.
+            }
             case Effect.Load(var run) -> load(run);
             case Effect.LoadNow(var run) -> load(run);
             case Effect.ReadPage page -> query(() -> queries.page(page));

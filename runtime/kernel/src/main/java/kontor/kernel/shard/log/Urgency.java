@@ -25,7 +25,12 @@ public final class Urgency {
                     Effect.ReadPage _,
                     Effect.FindWaits _,
                     Effect.FindTick _ -> now();
-            case Effect.Announce _, Effect.Search _, Effect.Timer _, Effect.TickTimer _, Effect.GateTimer _ -> {
+            case Effect.Announce _,
+                    Effect.Search _,
+                    Effect.Timer _,
+                    Effect.TickTimer _,
+                    Effect.TicksMissed _,
+                    Effect.GateTimer _ -> {
                 // These can wait for the end of the run.
             }
         }

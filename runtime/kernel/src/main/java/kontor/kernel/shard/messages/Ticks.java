@@ -229,13 +229,29 @@ public final class Ticks {
         }
         var cron = schedule.ticks.cron();
         switch (schedule.ticks.missed()) {
-            case LATEST -> cron.last(schedule.last, now).ifPresent(tick -> tick(schedule, tick, now, out));
+            case LATEST -> {
+                var last = schedule.last;
+                cron.last(last, now).ifPresent(tick -> {
+                    reportMissed(schedule, last, tick, out);
+                    tick(schedule, tick, now, out);
+                });
+            }
             case ALL -> catchUp(schedule, Moment.of(now), out);
             case NONE ->
                 cron.last(schedule.last, now).ifPresent(tick -> {
                     schedule.last = tick;
                     out.event(new ShardEvent.Ticked(schedule.rule, tick, null));
                 });
+        }
+    }
+
+    private static void reportMissed(Schedule schedule, Instant last, Instant latest, Out out) {
+        // A tick that waits for the open run is reported as skipped.
+        var after = schedule.waiting != null && schedule.waiting.isAfter(last) ? schedule.waiting : last;
+        var cron = schedule.ticks.cron();
+        int count = cron.between(after, latest, Effect.TicksMissed.MOST + 1).size() - 1;
+        if (count > 0) {
+            out.effect(new Effect.TicksMissed(schedule.rule, cron.next(after).orElseThrow(), latest, count));
         }
     }
 
