@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.Map;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import kontor.ingress.routes.messages.WebhookRoutes;
 import kontor.kernel.model.Json;
+import kontor.node.LogLines;
 import kontor.node.TestNode;
 import kontor.node.http.Client.Answer;
 import kontor.sdk.Business;
@@ -171,14 +173,20 @@ class WebhooksInTest {
     }
 
     @Test
-    void githubsExampleCountsOnceAlsoWhenItIsReplayedUnderAnotherId() {
+    void githubsExampleCountsOnceAndItsReplayUnderAnotherIdIsLogged() {
         var signature = "X-Hub-Signature-256: sha256=757107ea0eb2509fc211221cce984b8a37570b6d7586c22c46f4379c8b043e17";
-        var answers = Arrays.stream(new String[] {"d-1", "d-1", "d-2"})
+        var log = new LogLines(WebhookRoutes.class);
+        var answers = Arrays.stream(new String[] {"d-1", "d-1", "d-2", "d-3"})
                 .map(id -> node.post("/webhooks/github", "Hello, World!", signature, "X-GitHub-Delivery: " + id))
                 .toList();
+        log.close();
+        assertThat(log.with("the same body as 'd-1'"))
+                .singleElement()
+                .asString()
+                .contains("KON-1606", "dropped 'd-2'");
         assertThat(answers)
                 .extracting(answer -> answer.status() + " " + answer.at("/id") + " " + answer.at("/duplicate"))
-                .containsExactly("202 d-1 false", "200 d-1 true", "200 d-1 true");
+                .containsExactly("202 d-1 false", "200 d-1 true", "200 d-1 true", "200 d-1 true");
         assertThat(answers.getFirst().json().path("runs"))
                 .as("not the rule for Stripe")
                 .hasSize(1);

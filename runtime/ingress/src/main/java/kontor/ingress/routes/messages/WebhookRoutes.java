@@ -23,6 +23,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.WebhookWords;
 import kontor.kernel.port.Futures;
+import kontor.kernel.rate.LogLimit;
 import kontor.kernel.webhook.IncomingWebhook;
 import kontor.kernel.webhook.IncomingWebhook.Verified;
 import kontor.sdk.KontorException;
@@ -41,6 +42,7 @@ public final class WebhookRoutes {
     private final ApiContext context;
     private final Map<String, IncomingWebhook> webhooks;
     private final LargeWebhooks large;
+    private final LogLimit repeatedBodies = new LogLimit(Duration.ofMinutes(1));
     private final HeaderFilter headerFilter = new HeaderFilter(List.of(HeaderFilter.ANY));
 
     public WebhookRoutes(ApiContext context, Map<String, IncomingWebhook> webhooks, LargeWebhooks large) {
@@ -134,6 +136,16 @@ public final class WebhookRoutes {
         // The id alone decides: a provider's retry has another time and signature, and may have another body.
         var message = Admission.admitInternal(context.model(), inbound).identifiedBy(Ids.hash(id));
         var admitted = context.submitter().submit(message, Duration.ZERO, false);
+        if (admitted.duplicate() && !id.equals(verified.id()) && repeatedBodies.allows(name, now)) {
+            LOG.warn(
+                    "{} the webhook '{}' has dropped '{}' as a replay, because it has the same body as '{}'. If the provider sends"
+                            + " distinct events with equal bodies, set kontor.webhooks.{}.same-body = new. This is logged at most once a minute",
+                    Code.WEBHOOK_BODY_REPEATED,
+                    name,
+                    verified.id(),
+                    id,
+                    name);
+        }
         return webhook.emptyAnswer()
                 ? Reply.empty(200)
                 : Reply.json(admitted.duplicate() ? 200 : 202, Accepted.of(admitted));
