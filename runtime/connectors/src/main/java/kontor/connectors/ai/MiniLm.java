@@ -1,5 +1,7 @@
 package kontor.connectors.ai;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
@@ -8,8 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import kontor.connectors.OnFirstUse;
 import kontor.kernel.port.Embedder;
+import kontor.kernel.rate.LogLimit;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Embeddings in this process: all-MiniLM-L6-v2, quantised (https://huggingface.co/sentence-transformers/all-MiniLM-L6-v2). The
@@ -26,6 +31,9 @@ public final class MiniLm implements Embedder {
     static final int DIMENSIONS = 384;
     private static final int MAX_THREADS = 4;
     private static final long IDLE_SECONDS = 30;
+    private static final Logger LOG = LoggerFactory.getLogger(MiniLm.class);
+
+    private final LogLimit cuts = new LogLimit(Duration.ofMinutes(1));
 
     // Native code would pin a virtual thread's carrier, so it runs on a small pool, which has no threads while idle.
     private final ThreadPoolExecutor threads;
@@ -53,7 +61,16 @@ public final class MiniLm implements Embedder {
      */
     @Override
     public float[] embed(String text) {
-        var cut = cut(text.strip());
+        var whole = text.strip();
+        var cut = cut(whole);
+        if (cut.length() < whole.length() && cuts.allows(MODEL, Instant.now())) {
+            LOG.warn(
+                    "{} a text of {} characters was cut to {} for its embedding, so a search ignores the rest; store a long text"
+                            + " in several entities, or search a summary. This is logged at most once a minute",
+                    Code.TEXT_CUT,
+                    whole.length(),
+                    LONGEST);
+        }
         if (cut.isEmpty()) {
             throw empty();
         }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 @Tag("when-connectors-changes")
 class MiniLmTest {
@@ -105,6 +109,23 @@ class MiniLmTest {
         var start = "words ".repeat(MiniLm.LONGEST).substring(0, MiniLm.LONGEST - 1);
 
         assertThat(MODEL.embed(start + "😀".repeat(100_000))).isEqualTo(MODEL.embed(start));
+    }
+
+    @Test
+    void theLogSaysThatATextWasCut() {
+        var log = new ListAppender<ILoggingEvent>();
+        log.start();
+        var logger = (Logger) LoggerFactory.getLogger(MiniLm.class);
+        logger.addAppender(log);
+        var model = new MiniLm();
+        model.embed("jazz");
+        model.embed("a" + " ".repeat(9_000) + "b");
+        logger.detachAppender(log);
+
+        assertThat(log.list)
+                .map(ILoggingEvent::getFormattedMessage)
+                .anyMatch(line -> line.startsWith("KON-4411 a text of 9002 characters"))
+                .noneMatch(line -> line.contains("of 4 characters"));
     }
 
     @Test
