@@ -31,10 +31,12 @@ import kontor.node.config.NodeConfig;
 import kontor.node.restore.EarlierPruning;
 import kontor.node.restore.StoredPause;
 import kontor.pekko.PekkoNode;
+import kontor.store.cut.MissingArchives;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.MessageKeys;
 import kontor.store.personal.PersonalStore;
 import kontor.store.personal.SealedResults;
+import kontor.store.place.Places;
 import kontor.store.spi.CheckpointWriter;
 import kontor.store.spi.LoggedTypes;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +60,7 @@ final class Housekeeping implements AutoCloseable {
     private final HistoryUpkeep histories;
     private @Nullable String earlierEnd;
     private final NodeParts parts;
+    private final NodeConfig config;
     private volatile Runnable expiring = () -> {};
 
     /** Warns of what an earlier version may have deleted. */
@@ -70,6 +73,7 @@ final class Housekeeping implements AutoCloseable {
         this.model = parts.deployments().live()::get;
         this.entry = entry;
         this.parts = parts;
+        this.config = config;
         this.pause = parts.pause();
         this.cleanUp = new CleanUp(store, model, Thread::startVirtualThread);
         this.meters = meters;
@@ -145,10 +149,23 @@ final class Housekeeping implements AutoCloseable {
                 TimeUnit.MINUTES);
         var _ = executor.scheduleWithFixedDelay(this::pass, 5, 60, TimeUnit.MINUTES);
         var _ = executor.scheduleWithFixedDelay(
+                () -> attempt("the archives in backup.to could not be listed", () -> lookForArchives(pekko)),
+                1,
+                60,
+                TimeUnit.MINUTES);
+        var _ = executor.scheduleWithFixedDelay(
                 () -> attempt("the open waits could not be searched", () -> markSearches(gateway)),
                 1,
                 30,
                 TimeUnit.MINUTES);
+    }
+
+    private void lookForArchives(PekkoNode pekko) {
+        if (store.shared() && pekko.isLeader() && !parts.ownership().identity().staging()) {
+            Places.ofBackup(config.source())
+                    .flatMap(place -> MissingArchives.warning(place, PekkoNode.CLOCK.instant()))
+                    .ifPresent(LOG::warn);
+        }
     }
 
     // In a shared store a message may become readable behind later ones, at the latest when its shard has restarted.

@@ -1,18 +1,17 @@
 package kontor.node.cli.doctor;
 
-import java.time.Duration;
 import java.time.Instant;
 import kontor.node.cli.terminal.TimeFormat;
 import kontor.node.config.NodeConfig;
 import kontor.sdk.KontorException;
 import kontor.store.cut.Archives;
+import kontor.store.cut.MissingArchives;
 import kontor.store.place.Places;
 import kontor.store.spi.Diagnosis;
 
 /** Says how old a cluster's newest archive is. The nodes write none, so a job that was never scheduled would go unnoticed. */
 final class ArchiveCheck {
     private static final String NAME = "backup";
-    private static final Duration STALE = Duration.ofHours(25);
     private static final String ADVICE =
             "schedule ./kontor backup, because the nodes write no archives; see docs/backup.md#cluster-backup";
 
@@ -28,7 +27,9 @@ final class ArchiveCheck {
             }
             var now = Instant.now();
             var found = place.address() + " reaches " + newest + " (" + TimeFormat.relative(newest, now) + ")";
-            return newest.plus(STALE).isBefore(now) ? Diagnosis.note(NAME, found, ADVICE) : Diagnosis.ok(NAME, found);
+            return newest.plus(MissingArchives.STALE).isBefore(now)
+                    ? Diagnosis.note(NAME, found, ADVICE)
+                    : Diagnosis.ok(NAME, found);
         } catch (KontorException e) {
             return Diagnosis.failed(NAME, e.toString(), "a node would run, but erasures would not reach the backup");
         }
