@@ -117,9 +117,16 @@ final class Housekeeping implements AutoCloseable {
                 pekko,
                 entry,
                 () -> executor.execute(() -> {
+                    followPeriods(pekko);
                     prune();
                     expiring.run();
                 }));
+    }
+
+    private void followPeriods(PekkoNode pekko) {
+        attempt(
+                "the retention periods could not be read",
+                () -> pekko.follow(NodePurges.periodsOf(store).read()));
     }
 
     private void expire(Expiry expiry) {
@@ -138,6 +145,8 @@ final class Housekeeping implements AutoCloseable {
         var gateway = pekko.gateway();
         var expiry = new Expiry(purges(pekko));
         expiring = () -> expire(expiry);
+        // Another node may change them.
+        var _ = executor.scheduleWithFixedDelay(() -> followPeriods(pekko), 0, 10, TimeUnit.MINUTES);
         var _ = executor.scheduleWithFixedDelay(
                 () -> {
                     if (pekko.isLeader()) {

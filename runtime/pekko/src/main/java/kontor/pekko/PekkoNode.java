@@ -21,6 +21,7 @@ import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.NodePause;
 import kontor.kernel.port.Store;
+import kontor.kernel.purge.RetentionPeriods;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.core.ResumeRates;
@@ -363,6 +364,12 @@ public final class PekkoNode implements AutoCloseable {
     @ApiStatus.Internal
     public boolean isLeader() {
         return membership.isLeader();
+    }
+
+    /** Tells the node how long rows are kept, so that it can warn of queries that reach further back. */
+    @ApiStatus.Internal
+    public void follow(RetentionPeriods periods) {
+        context.status().lookBacks().follow(periods);
     }
 
     /** Returns the node's actor system, which ends when the node is closed. */

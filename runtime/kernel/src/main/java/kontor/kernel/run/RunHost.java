@@ -21,6 +21,7 @@ import kontor.kernel.model.Problem;
 import kontor.kernel.port.Store;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jetbrains.annotations.ApiStatus;
@@ -151,6 +152,10 @@ public interface RunHost {
 
     /** Reports a step that was carried out. Its {@code outcome} is null if it has only begun, like a sleep. */
     default void stepped(StepRecord step) {}
+
+    /** A count, an aggregate or a list with this condition is executed rather than replayed. */
+    @ApiStatus.Internal
+    default void queries(NounModel noun, Filter where) {}
 
     /** Whether a trace that begins on this node is to be recorded. */
     default boolean samples(String trace) {

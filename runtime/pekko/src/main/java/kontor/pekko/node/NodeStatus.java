@@ -36,6 +36,7 @@ public final class NodeStatus {
     private final AtomicIntegerArray live;
     private final AtomicIntegerArray outgoing;
     private final AtomicIntegerArray backlog;
+    private final LookBacks lookBacks = new LookBacks();
     private final AtomicIntegerArray reserved;
     private final AtomicLongArray reservedSeconds;
     private final Map<Integer, Map<String, Long>> queued = new ConcurrentHashMap<>();
@@ -104,6 +105,10 @@ public final class NodeStatus {
                 .flatMap(rules -> rules.values().stream())
                 .mapToLong(Long::longValue)
                 .sum();
+    }
+
+    public LookBacks lookBacks() {
+        return lookBacks;
     }
 
     public void accepted(String type) {

@@ -37,6 +37,7 @@ import kontor.kernel.shard.PausedRules;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.entities.EntityCalls;
+import kontor.kernel.where.Filter;
 import kontor.pekko.cluster.Membership;
 import kontor.pekko.entity.EntityCall;
 import kontor.pekko.node.NodeContext;
@@ -125,6 +126,11 @@ public final class PekkoRunHost implements RunHost {
             ticket = new Ticket(stored.run(), ticket.message(), stored.steps(), ticket.first(), ticket.interrupted());
             execute();
         }
+    }
+
+    @Override
+    public void queries(NounModel noun, Filter where) {
+        node.status().lookBacks().check(ticket.run().rule(), noun, where, clock());
     }
 
     @Override

@@ -284,6 +284,7 @@ public final class EntitySteps {
     private Outcome readRows(NounModel own, Filter where, List<Sort<?>> order, int max, long enoughBytes) {
         var noun = steps.newest(own);
         var filter = FilterTranslation.of(own, noun, where);
+        host.queries(noun, filter);
         var sort = order.stream()
                 .filter(one -> Filters.shape(noun, one.field()) != null)
                 .<Sort<?>>map(one -> new Sort<>(Translation.path(noun.shape(), one.field()), one.descending()))
@@ -312,16 +313,14 @@ public final class EntitySteps {
 
     public long count(NounModel noun, Where<?> where) {
         var filter = Filters.of(noun, where);
-        return Values.done(steps.read(
-                        StepKind.COUNT,
-                        noun.name(),
-                        Filters.json(filter),
-                        _ -> new Done(Json.of(StoreRefusal.await(
-                                host,
-                                host.store()
-                                        .count(
-                                                steps.newest(noun).name(),
-                                                FilterTranslation.of(noun, steps.newest(noun), filter)))))))
+        return Values.done(steps.read(StepKind.COUNT, noun.name(), Filters.json(filter), _ -> countRows(noun, filter)))
                 .asLong();
+    }
+
+    private Outcome countRows(NounModel own, Filter where) {
+        var noun = steps.newest(own);
+        var filter = FilterTranslation.of(own, noun, where);
+        host.queries(noun, filter);
+        return new Done(Json.of(StoreRefusal.await(host, host.store().count(noun.name(), filter))));
     }
 }

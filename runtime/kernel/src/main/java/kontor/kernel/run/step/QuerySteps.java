@@ -120,6 +120,7 @@ public final class QuerySteps {
     private Outcome query(NounModel own, Filter where, Aggregation asked, int limit) {
         var noun = steps.newest(own);
         var filter = FilterTranslation.of(own, noun, where);
+        host.queries(noun, filter);
         var aggregation = new Aggregation(asked.function(), fieldIn(noun, asked.field()), fieldIn(noun, asked.by()));
         var mixed = mixedCurrencies(noun, filter, aggregation);
         if (mixed != null) {
