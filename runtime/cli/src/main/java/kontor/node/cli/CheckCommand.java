@@ -16,6 +16,7 @@ import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Text;
 import kontor.node.config.NodeConfig;
 import kontor.node.release.Candidate;
+import kontor.node.release.ModelNames;
 import kontor.node.release.StoreInventory;
 import kontor.store.personal.PersonalStore;
 import org.jspecify.annotations.Nullable;
@@ -94,6 +95,7 @@ final class CheckCommand extends NodeCommand {
             }
             return ExitCode.OK;
         }
+        ModelNames.warnings(businesses, config.connectors().ai()).forEach(this::warn);
         var node = direct ? null : new NodeInventory(client);
         var report = node == null ? checkStore(candidate, outside, config) : check(candidate, outside, node);
         var names = ConfigurationCheck.of(candidate.code().needs(), config, node == null ? Map.of() : node.configured())

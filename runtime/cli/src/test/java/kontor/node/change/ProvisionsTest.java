@@ -99,6 +99,34 @@ class ProvisionsTest {
     }
 
     @Test
+    void theStartAndCheckWarnOfAMisspeltModel() throws Exception {
+        var jar = Choir.then("ai.model(\"large\"); Critic.ask();")
+                .type("choir.Critic", "final class Critic { static void ask() { ai.model(\"lagre\"); } }")
+                .jar(folder);
+        var key = Files.writeString(folder.resolve("key"), "unused");
+        var settings = with("ai { default = small, providers.openai.key-file = \"" + key
+                + "\", models { small { provider = openai, name = s }," + " large { provider = openai, name = l } } }");
+
+        var log = logOf(() -> new Stage(folder, jar, settings).close());
+        var check = kontor(
+                "check",
+                "--business",
+                jar.toString(),
+                "--data",
+                folder.resolve("data").toString(),
+                "--conf",
+                folder.resolve("kontor.conf").toString());
+
+        assertThat(List.of(log, check.out()))
+                .allSatisfy(said -> assertThat(said)
+                        .contains(
+                                "KON-4412 choir.Critic: no configured provider serves the model 'lagre'",
+                                "did you mean large?")
+                        .doesNotContain("the model 'large'"));
+        assertThat(check.exit()).isZero();
+    }
+
+    @Test
     void aSecretReachesNeitherTheLogNorTheDataFolder() throws Exception {
         var jar = Choir.then("""
                         step("crm", key -> {

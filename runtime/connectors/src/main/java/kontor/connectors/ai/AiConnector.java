@@ -3,6 +3,8 @@ package kontor.connectors.ai;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -16,6 +18,7 @@ import kontor.kernel.port.Connector;
 import kontor.kernel.port.Embedder;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +43,20 @@ public final class AiConnector implements Connector {
         this.settings = settings;
         this.embedder = embedder;
         this.models = new ModelResolver(settings);
+    }
+
+    /** Returns what would be wrong with a call of a model, without making one. */
+    @ApiStatus.Internal
+    public static List<KontorException> doubtsAbout(String model, AiSettings settings) {
+        var doubts = new ArrayList<KontorException>();
+        try {
+            var _ = new ModelResolver(
+                            settings, warning -> doubts.add(new KontorException(Code.MODEL_REPLACED, warning)))
+                    .find(model);
+        } catch (KontorException e) {
+            doubts.add(e);
+        }
+        return doubts;
     }
 
     @Override

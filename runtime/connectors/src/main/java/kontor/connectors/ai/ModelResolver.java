@@ -5,8 +5,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import kontor.connectors.ai.AiSettings.Provider;
 import kontor.connectors.ai.AiSettings.Served;
+import kontor.kernel.model.Nearest;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -18,12 +20,18 @@ final class ModelResolver {
     private static final Logger LOG = LoggerFactory.getLogger(ModelResolver.class);
 
     private final AiSettings settings;
+    private final Consumer<String> warnings;
     private final Map<String, Provider> reachable;
     private final @Nullable Served fallback;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     /** Fails with KON-4401 if the provider of the default model is ambiguous. */
     ModelResolver(AiSettings settings) {
+        this(settings, warning -> LOG.warn("{} {}", Code.MODEL_REPLACED, warning));
+    }
+
+    ModelResolver(AiSettings settings, Consumer<String> warnings) {
+        this.warnings = warnings;
         this.settings = settings;
         this.reachable = settings.reachable();
         this.fallback = reachable.isEmpty() ? null : fallback();
@@ -63,11 +71,10 @@ final class ModelResolver {
 
     private Served inPlaceOf(@Nullable String name, Served other) {
         if (name != null && warned.add(name)) {
-            LOG.warn(
-                    "{} the model '{}'; {} answers in its place. ai.models in conf/kontor.conf maps models to providers",
-                    Vendor.thatRetired(name) == null ? "no configured provider serves" : "its vendor has retired",
-                    name,
-                    other.name());
+            warnings.accept(
+                    (Vendor.thatRetired(name) == null ? "no configured provider serves" : "its vendor has retired")
+                            + " the model '" + name + "'; " + other.name() + " answers in its place; "
+                            + Nearest.hint(name, known(), "ai.models in conf/kontor.conf maps models to providers"));
         }
         return other;
     }

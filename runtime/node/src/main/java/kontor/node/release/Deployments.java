@@ -313,6 +313,8 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
 
     private void announce(String release) {
         config.provisions().unmet(running.release().code.needs()).forEach(LOG::warn);
+        ModelNames.warnings(running.release().businesses, config.connectors().ai())
+                .forEach(LOG::warn);
         SqlWarnings.log(
                 config.provisions().sql().values(), running.release().businesses.loader(), provisions.secrets());
         LOG.info("release {} runs", release);
