@@ -132,6 +132,8 @@ export interface Sums<S extends string, B extends string> {
   periods: (Sum<S> & { period: string | null })[];
   /** Each group in each period. */
   cells: (Sum<S> & { keys: Record<B, string | null>; period: string | null })[];
+  /** The number of visible rows that are left out, because a policy hides a named field in them. Absent if there are none. */
+  leftOut?: number;
 }
 
 export interface Reads<N extends Noun> {

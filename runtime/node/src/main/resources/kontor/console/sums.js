@@ -73,11 +73,13 @@ function Result({ sums, asked, layout }) {
     const unit = line.currency ?? (sums.totals.length > 1 ? "without a currency" : "");
     return h("div", { class: "card tile" }, h("b", null, asked.sum ? `${grouped(line.sum)} ${unit}` : rows), asked.sum ? h("span", { class: "faint" }, `${asked.sum} of ${rows}`) : null);
   };
-  if (!sums.totals.length) return h("p", { class: "faint" }, "No rows match.");
+  const leftOut = sums.leftOut ? h("p", { class: "faint" }, `Rows left out, because they hide one of these fields from you: ${grouped(sums.leftOut)}`) : null;
+  if (!sums.totals.length) return leftOut ?? h("p", { class: "faint" }, "No rows match.");
   const groups = { noun: layout.references.get(asked.by), draw: (value, names) => h(Value, { value, path: asked.by, layout, names, brief: true }) };
   const periods = { draw: (start) => period(start, asked.per) };
   return [
     h("div", { class: "cards totals" }, sums.totals.map(total)),
+    leftOut,
     h(Charts, { lines: sums.periods, asked }),
     h(
       "div",

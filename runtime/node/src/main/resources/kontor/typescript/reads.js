@@ -23,11 +23,13 @@ function sums(body, summed, by) {
       sums: byField(summed, line.sums, line.sum),
       currencies: byField(summed, line.currencies, line.currency),
     }));
+  const leftOut = Number(body.at("leftOut").as("decimal") ?? 0);
   return {
     totals: lines("totals", () => ({})),
     groups: lines("groups", (line) => ({ keys: byField(by, line.keys, line.key) })),
     periods: lines("periods", (line) => ({ period: line.key })),
     cells: lines("cells", (line) => ({ keys: byField(by, line.keys, line.key), period: line.period ?? null })),
+    ...(leftOut ? { leftOut } : {}),
   };
 }
 

@@ -122,7 +122,36 @@ public final class VisibleRows {
     /** Adds up those rows that show all the {@code needed} fields, in a new total. Any other key is null where a row hides it. */
     public <T extends Consumer<Subtotal>> T total(
             Filter where, List<String> needed, Breakdown what, Supplier<T> empty) {
-        var sections = sections(where, needed, what);
+        return total(sections(where, needed, what), what, empty);
+    }
+
+    /** Counts the visible rows that {@link #total} leaves out, because they hide a field that it needs. */
+    public long leftOut(Filter where, List<String> needed, Breakdown what) {
+        var showing = shown(needed, what)
+                .flatMap(field -> Stream.ofNullable(scope.showing(field)))
+                .toList();
+        if (showing.isEmpty()) {
+            return 0;
+        }
+        var hiding =
+                new Filter.All(List.of(scope.restrict(where, Stream.empty()), new Filter.Not(new Filter.All(showing))));
+        return total(List.of(new Section(hiding, List.of())), new Breakdown(List.of(), List.of()), RowCount::new).rows;
+    }
+
+    private static final class RowCount implements Consumer<Subtotal> {
+        long rows;
+
+        @Override
+        public void accept(Subtotal part) {
+            rows += part.rows();
+        }
+    }
+
+    private static Stream<String> shown(List<String> needed, Breakdown what) {
+        return Stream.concat(needed.stream(), what.measures().stream().map(Breakdown.Measure::field));
+    }
+
+    private <T extends Consumer<Subtotal>> T total(List<Section> sections, Breakdown what, Supplier<T> empty) {
         try {
             var total = empty.get();
             sections.forEach(one -> Futures.await(
@@ -158,8 +187,7 @@ public final class VisibleRows {
     }
 
     private List<Section> sections(Filter where, List<String> needed, Breakdown what) {
-        var shown = Stream.concat(needed.stream(), what.measures().stream().map(Breakdown.Measure::field));
-        var sections = Stream.of(new Section(scope.restrict(where, shown), List.of()));
+        var sections = Stream.of(new Section(scope.restrict(where, shown(needed, what)), List.of()));
         for (int i = 0; i < what.keys().size(); i++) {
             int key = i;
             var field = what.keys().get(key).field();

@@ -89,7 +89,7 @@ class NarrowGrantsTest {
     }
 
     @Test
-    void aSumDoesNotRevealACurrencyThatItsRowHides() {
+    void aSumDoesNotRevealAHiddenCurrencyAndCountsTheRowsThatItLeavesOut() {
         var fare = "{'id':'%s','rider':'%s','price':%d,'currency':'%s','boarded':'2026-03-%s'}";
         site.create("Fare", fare.formatted("a", name, 1, "CHF", "01T23:59:59"));
         site.create("Fare", fare.formatted("b", "bob", 2, "CHF", "01T23:59:59"));
@@ -107,6 +107,12 @@ class NarrowGrantsTest {
                         .path("groups")
                         .findValuesAsText("sum"))
                 .containsExactly("1");
+        assertThat(rider.get("/sums/Fare?sum=price&by=currency")
+                        .json()
+                        .path("leftOut")
+                        .asInt())
+                .isEqualTo(3);
+        assertThat(rider.get("/sums/Fare?sum=price").json().has("leftOut")).isFalse();
     }
 
     @Test

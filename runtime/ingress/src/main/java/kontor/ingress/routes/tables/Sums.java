@@ -101,7 +101,12 @@ final class Sums implements Consumer<Subtotal> {
             List<Line> periods,
 
             @Schema("With the parameter cross: each group in each period") @Omitted @Nullable
-            List<Line> cells) {}
+            List<Line> cells,
+
+            @Schema("The number of visible rows that are left out, because a policy hides a named field in them")
+            @Omitted
+            @Nullable
+            Long leftOut) {}
 
     /** Its key, currency and sum are those of the first fields. */
     @Schema(name = "Sum", required = true)
@@ -280,12 +285,13 @@ final class Sums implements Consumer<Subtotal> {
         return asked.per.start(day).toString();
     }
 
-    Result result() {
+    Result result(long leftOut) {
         return new Result(
                 sorted(totals, BY_KEY),
                 sorted(groups, LARGEST_FIRST),
                 sorted(periods, BY_KEY),
-                asked.cross ? sorted(cells, BY_KEY) : null);
+                asked.cross ? sorted(cells, BY_KEY) : null,
+                leftOut == 0 ? null : leftOut);
     }
 
     private List<Line> sorted(Map<Place, Amounts> lines, Comparator<Line> order) {

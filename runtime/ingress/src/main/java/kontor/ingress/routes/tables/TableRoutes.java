@@ -142,16 +142,11 @@ public final class TableRoutes {
                 query.flag("cross"));
         var checked = new Sums(noun, asked);
         var where = RowCondition.of(context, call, visible);
-        return new ParsedRead(
-                () -> where.describe(asked),
-                watch -> Reply.json(
-                        200,
-                        visible.total(
-                                        where.resolve(watch),
-                                        checked.grouping(),
-                                        checked.breakdown(),
-                                        () -> new Sums(noun, asked))
-                                .result()));
+        return new ParsedRead(() -> where.describe(asked), watch -> {
+            var filter = where.resolve(watch);
+            var sums = visible.total(filter, checked.grouping(), checked.breakdown(), () -> new Sums(noun, asked));
+            return Reply.json(200, sums.result(visible.leftOut(filter, checked.grouping(), checked.breakdown())));
+        });
     }
 
     private static ZoneId zone(@Nullable String name) {
