@@ -13,7 +13,7 @@ public final class Expanded<E> {
     private final JsonNode referenced;
 
     Expanded(JsonNode row, Noun<E> noun) {
-        this.state = WireJson.as(row.path("state"), noun.type());
+        this.state = RowStates.of(row, noun.type());
         this.referenced = row.path("expanded");
     }
 

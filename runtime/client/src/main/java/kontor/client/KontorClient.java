@@ -225,7 +225,7 @@ public final class KontorClient implements AutoCloseable {
     public <E> Row<E> row(Noun<E> noun, String id) {
         var row = read(noun, "/id/" + encoded(id));
         return new Row<>(
-                WireJson.as(row.path("state"), noun.type()),
+                RowStates.of(row, noun.type()),
                 row.path("version").asLong(),
                 WireJson.as(row.path("createdAt"), Instant.class),
                 WireJson.as(row.path("updatedAt"), Instant.class));
