@@ -23,9 +23,12 @@ import kontor.sdk.api.StripeApi.Refund;
 import kontor.sdk.api.StripeApi.Standing;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Charges and refunds customers. */
 final class Payments {
+    private static final Logger LOG = LoggerFactory.getLogger(Payments.class);
     private static final String DECLINED = "declined";
     // The states of an intent that was created but never attempted a charge.
     private static final Set<String> UNTRIED = Set.of("requires_confirmation", "canceled");
@@ -61,6 +64,7 @@ final class Payments {
                                 .build();
                         return key -> stripe.v1().paymentIntents().create(params, key);
                     });
+            warnIfReused(created, attempt);
             return new PaymentIntent(
                     created.getId(),
                     status(created),
@@ -70,6 +74,20 @@ final class Payments {
                     StripeErrors.declineCode(created.getLastPaymentError()));
         } catch (CardException e) {
             return declined(request, e);
+        }
+    }
+
+    // Nothing at Stripe tells a payment that a restore has lost from one of another installation.
+    private static void warnIfReused(com.stripe.model.PaymentIntent intent, CallAttempt attempt) {
+        var marks = new Marks(attempt);
+        if (!marks.isOfStep(intent.getMetadata()) && marks.hasPurpose(intent.getMetadata(), intent.getCreated())) {
+            LOG.warn(
+                    "{} nothing was charged for {}, because Stripe already has the payment {} for it, which another run has made."
+                            + " That is right after a restore. Otherwise another installation uses this Stripe account with the"
+                            + " same ids; give each its own, and charge this order under a new id",
+                    Code.PAYMENT_REUSED,
+                    attempt.purpose(),
+                    intent.getId());
         }
     }
 

@@ -12,6 +12,9 @@ import static kontor.sdk.Do.sleep;
 import static kontor.sdk.Do.undo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -59,6 +62,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** An unknown outcome is never settled by paying again: runs in virtual time, through the real connectors. */
 @Tag("when-connectors-changes")
@@ -410,6 +414,24 @@ class UnknownOutcomesTest {
                     .containsOnly("succeeded");
             assertThat(stripe.made()).isEqualTo(2);
         }
+    }
+
+    @Test
+    void aPaymentThatAnotherStoreHasMadeIsReusedWithAWarning() {
+        var log = new ListAppender<ILoggingEvent>();
+        log.start();
+        var logger = (Logger) LoggerFactory.getLogger("kontor.connectors.stripe.Payments");
+        logger.addAppender(log);
+        for (int life = 0; life < 2; life++) {
+            store = new MemoryStore(MODEL, VirtualNode.Shape.STANDARD.shards());
+            startAfter(days(2));
+            order();
+        }
+        logger.detachAppender(log);
+
+        assertThat(log.list)
+                .anyMatch(line ->
+                        line.getFormattedMessage().startsWith("KON-4238 nothing was charged for payment:order-1"));
     }
 
     private void change(String what) {
