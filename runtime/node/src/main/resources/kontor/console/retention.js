@@ -12,17 +12,18 @@ async function effectOf(path, query, report) {
   let effect = { count: 0, sample: [], runs: [] };
   do {
     const page = await get(path, { ...query, cursor: effect.cursor });
-    effect = { count: effect.count + Number(page.count), sample: effect.sample.length ? effect.sample : page.sample, runs: [...effect.runs, ...page.runs], cursor: page.cursor };
+    effect = { count: effect.count + Number(page.count), sample: effect.sample.length ? effect.sample : page.sample, runs: [...effect.runs, ...page.runs], cursor: page.cursor, warning: page.warning };
     report(effect);
   } while (effect.cursor);
 }
 
-function Effect({ effect: { count, sample, runs, cursor }, children }) {
+function Effect({ effect: { count, sample, runs, cursor, warning }, children }) {
   const rows = runs.slice(0, SHOWN_RUNS).map((run) => ({ key: run.id, cells: [h("a", { href: link.run(run.id) }, run.rule), h(State, { state: run.state }), run.entity] }));
   return h(
     "div",
     { class: "card", role: "status" },
     h("p", null, h("strong", null, `${count.toLocaleString()} ${cursor ? "so far" : "would be deleted now"}`), sample.length ? `, such as ${sample.join(", ")}.` : "."),
+    warning ? h("p", null, warning) : null,
     runs.length ? [h("p", null, `Open or failed runs about them: ${runs.length.toLocaleString()}`), h(Table, { columns: ["Run", "State", "Entity"].map((title) => ({ title })), rows })] : null,
     cursor ? null : children,
   );

@@ -25,6 +25,9 @@ final class Deletions {
             all.put("count", all.path("count").asLong() + page.path("count").asLong());
             page.path("sample").valueStream().limit(SAMPLE - sample.size()).forEach(sample::add);
             page.path("runs").forEach(runs::add);
+            if (page.has("warning")) {
+                all.set("warning", page.get("warning"));
+            }
             progress.update(all.path("count") + " so far");
         });
         progress.clear();
@@ -34,6 +37,9 @@ final class Deletions {
         }
         command.out()
                 .println(all.path("count") + " " + what + (sample.isEmpty() ? "" : ", such as " + Json.text(sample)));
+        if (all.has("warning")) {
+            command.out().println("warning: " + Text.of(all, "warning"));
+        }
         if (!runs.isEmpty()) {
             command.out()
                     .println(runs.size() + " open or failed runs are about them. " + fate

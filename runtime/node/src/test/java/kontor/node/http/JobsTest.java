@@ -295,6 +295,19 @@ class JobsTest {
         }
     }
 
+    @Test
+    void thePreviewOfAPurgeWarnsThatBillingIsForgotten(@TempDir Path folder) {
+        try (var node = TestNode.start(folder, Map.of(), Sellers.class)) {
+            var client = new Client(node.url());
+
+            assertThat(client.get("/purge/Invoice?all=true").at("/warning"))
+                    .contains("KON-4240", "periods were billed");
+            assertThat(client.get("/purge/Payment?all=true").at("/warning")).contains("KON-4240", "orders were paid");
+            assertThat(client.get("/purge/Customer?all=true").json().has("warning"))
+                    .isFalse();
+        }
+    }
+
     public static final class Collected implements Business {
         final Rule pay = onBatch($.Customer.signup, _ -> step("pay", _ -> {})).batch(5, days(1));
     }

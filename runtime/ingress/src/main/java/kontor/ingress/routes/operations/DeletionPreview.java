@@ -4,7 +4,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import kontor.ingress.bodies.Omitted;
 import kontor.ingress.bodies.Schema;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.Page;
@@ -15,6 +17,9 @@ import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunSelection;
 import kontor.kernel.run.RunState;
+import kontor.sdk.builtin.Invoice;
+import kontor.sdk.builtin.Payment;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** What a purge or a retention period would delete now. With a cursor, the counts of the following pages have to be added. */
@@ -26,7 +31,10 @@ record DeletionPreview(
         @Schema("The open and failed runs about these entities")
         List<RunAbout> runs,
 
-        @Nullable String cursor) {
+        @Nullable String cursor,
+
+        @Schema("What is lost beyond the rows themselves") @Omitted @Nullable
+        String warning) {
     private static final int SAMPLE = 10;
     private static final int PAGE = 500;
     private static final int MOST_PAGES = 200;
@@ -40,7 +48,17 @@ record DeletionPreview(
         var runs = ids.items().stream()
                 .flatMap(id -> RowPurge.runsAbout(rows, unfinished, id, run -> branches.isAbout(run, id)).stream()
                         .map(run -> new RunAbout(run.id(), run.rule(), run.state(), id)));
-        return of(ids, runs.toList());
+        return of(ids, runs.toList(), warning(rows.noun()));
+    }
+
+    private static @Nullable String warning(NounModel noun) {
+        var type = noun.shape().type();
+        if (type != Invoice.class && type != Payment.class) {
+            return null;
+        }
+        return Code.BILLING_FORGOTTEN + " only these rows show that their "
+                + (type == Invoice.class ? "periods were billed" : "orders were paid")
+                + ", so a request that is repeated later can charge the customer again; delete only rows that are too old for that";
     }
 
     static DeletionPreview of(Queries store, RunSelection selection, Instant cutoff, @Nullable String cursor) {
@@ -56,12 +74,13 @@ record DeletionPreview(
                                     page.cursor());
                         },
                         cursor),
-                List.of());
+                List.of(),
+                null);
     }
 
-    private static DeletionPreview of(Page<String> ids, List<RunAbout> runs) {
+    private static DeletionPreview of(Page<String> ids, List<RunAbout> runs, @Nullable String warning) {
         return new DeletionPreview(
-                ids.items().size(), ids.items().stream().limit(SAMPLE).toList(), runs, ids.cursor());
+                ids.items().size(), ids.items().stream().limit(SAMPLE).toList(), runs, ids.cursor(), warning);
     }
 
     private static Page<String> gather(Function<@Nullable String, Page<String>> pages, @Nullable String from) {
