@@ -11,7 +11,10 @@ import kontor.node.restore.Identity;
 import kontor.node.restore.Identity.Role;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One process's view of who owns one storage. Only {@link #decide} waits. */
 final class Claim {
@@ -31,6 +34,7 @@ final class Claim {
     private static final Duration LONG_AGO = Duration.ofDays(1);
 
     private static final int MAX_LISTED = 16;
+    private static final Logger LOG = LoggerFactory.getLogger(Claim.class);
 
     /** The answer to whether this store owns the storage. */
     enum Standing {
@@ -258,7 +262,16 @@ final class Claim {
 
     private Standing takeOverIfSilent(Identity identity, Marker marker) {
         if (isSilent(marker)) {
-            return write(identity, marker, List.of());
+            var standing = write(identity, marker, List.of());
+            if (!marker.owner().equals(identity.owner())) {
+                LOG.warn(
+                        "{} this restored store has taken over {}, which its original last used at {}. If the restore is only a trial,"
+                                + " stop it, and run ./kontor use-as staging on it and ./kontor use-as production on the original; see docs/copies.md",
+                        Code.STORAGE_TAKEN_OVER,
+                        storage.title(),
+                        marker.at());
+            }
+            return standing;
         }
         return hasMoved ? Standing.FOREIGN : Standing.UNDECIDED;
     }

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import kontor.node.LogLines;
 import kontor.node.restore.Identity;
 import kontor.node.restore.Identity.Role;
 import kontor.node.third.MemoryDocuments;
@@ -134,7 +135,7 @@ final class ClaimTest {
     }
 
     @Test
-    void aSuccessorTakesOverOnlyOnceTheOriginalIsSilent() {
+    void aSuccessorTakesOverOnlyOnceTheOriginalIsSilentAndSaysSo() {
         var original = node(production, "production");
         run(Duration.ofSeconds(10), original);
         var restored = node(cloneOf(production), "new");
@@ -146,7 +147,10 @@ final class ClaimTest {
 
         elapsed = elapsed.plus(Claim.SILENCE);
         assertThat(restored.look(successor.as(Role.COPY))).isEqualTo(FOREIGN);
-        assertThat(restored.look(successor)).isEqualTo(OWNED);
+        try (var log = new LogLines(Claim.class)) {
+            assertThat(restored.look(successor)).isEqualTo(OWNED);
+            assertThat(log.with(folder.toString())).singleElement().asString().contains("KON-3747", "use-as staging");
+        }
         assertThat(original.look(Identity.FIRST)).isEqualTo(FOREIGN);
         assertThat(original.hasContinuedElsewhere(Identity.FIRST)).isTrue();
     }
