@@ -19,8 +19,9 @@ import kontor.harness.system.Folders;
  * @param home the copy
  * @param flags JVM flags, after those of the installation
  * @param cached whether its nodes use the start-up cache
+ * @param secondEdition whether its nodes run their businesses in edition 2
  */
-public record Build(String name, Path origin, Path home, List<String> flags, boolean cached) {
+public record Build(String name, Path origin, Path home, List<String> flags, boolean cached, boolean secondEdition) {
     private static final String JAR = "lib/kontor-node.jar";
 
     /** Copies an installation, or puts a node's jar together with the launcher of the sources. */
@@ -36,29 +37,38 @@ public record Build(String name, Path origin, Path home, List<String> flags, boo
             throw BenchException.missing(
                     origin + " is neither a node's jar nor an installation, which is a folder with " + JAR);
         }
-        return new Build(name, origin, home, flags, false);
+        return new Build(name, origin, home, flags, false, false);
     }
 
     /** The same with flags that the given ones override. */
     public Build withDefaults(String... defaults) {
         var all = new ArrayList<>(List.of(defaults));
         all.addAll(flags);
-        return new Build(name, origin, home, all, cached);
+        return new Build(name, origin, home, all, cached, secondEdition);
     }
 
     /** The same under another name. */
     public Build named(String other) {
-        return new Build(other, origin, home, flags, cached);
+        return new Build(other, origin, home, flags, cached, secondEdition);
+    }
+
+    /** The same with its businesses in edition 2. */
+    public Build inSecondEdition() {
+        return new Build("edition 2", origin, home, flags, cached, true);
+    }
+
+    Path business(Path jar) {
+        return secondEdition ? SecondEdition.of(jar, home.resolve("edition-2")) : jar;
     }
 
     /** The same without the start-up cache. */
     public Build withoutCache() {
-        return new Build(name, origin, home, flags, false);
+        return new Build(name, origin, home, flags, false, secondEdition);
     }
 
     /** The same with the start-up cache, which {@code kontor aot} trains first. */
     public Build withCache(Sources sources) {
-        var with = new Build(name, origin, home, flags, true);
+        var with = new Build(name, origin, home, flags, true, secondEdition);
         if (cached || hasOwnCache()) {
             return with;
         }

@@ -32,7 +32,8 @@ public final class Node implements AutoCloseable {
         this.environment = new HashMap<>(environment);
         arguments.addAll(List.of("--data", folder.resolve("data").toString()));
         arguments.addAll(List.of("--port", Integer.toString(http.address().getPort())));
-        businesses.forEach(jar -> arguments.addAll(List.of("--business", jar.toString())));
+        businesses.forEach(jar ->
+                arguments.addAll(List.of("--business", build.business(jar).toString())));
         process = launch();
         awaitReady();
     }

@@ -205,6 +205,11 @@ public final class Options {
             description = "The JVM flags for --against, instead of those of --jvm.")
     List<String> againstJvm = List.of();
 
+    @Option(
+            names = "--editions",
+            description = "Measure the businesses in edition 2, alternating with their own edition.")
+    boolean editions;
+
     @Option(names = "--cache", description = "Build the start-up cache and start the nodes with it.")
     boolean cache;
 
@@ -314,7 +319,7 @@ public final class Options {
                         unless(
                                 url == null
                                         || (nodes.isEmpty() && kontor == null && jvm.isEmpty() && !hasSecondBuild()),
-                                "--url starts no node: leave out --nodes, --kontor, --against and JVM flags"),
+                                "--url starts no node: leave out --nodes, --kontor, --against, --editions and JVM flags"),
                         unless(
                                 url == null || ("http".equals(url.getScheme()) && url.getPort() > 0),
                                 "--url is " + url + "; expected host and port, such as http://127.0.0.1:8080"))
@@ -391,7 +396,7 @@ public final class Options {
     }
 
     boolean hasSecondBuild() {
-        return against != null || !againstJvm.isEmpty();
+        return against != null || !againstJvm.isEmpty() || editions;
     }
 
     int rounds() {

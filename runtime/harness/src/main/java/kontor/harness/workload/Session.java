@@ -79,7 +79,8 @@ public final class Session implements AutoCloseable {
     List<Build> builds() {
         if (builds.isEmpty()) {
             var first = options.kontor == null ? sources.nodeJar() : options.kontor;
-            builds.add(build("kontor", first, options.jvm));
+            var measured = build("kontor", first, options.jvm);
+            builds.add(options.editions ? measured.inSecondEdition() : measured);
             if (options.hasSecondBuild()) {
                 var flags = options.againstJvm.isEmpty() ? options.jvm : options.againstJvm;
                 builds.add(build("against", Objects.requireNonNullElse(options.against, first), flags));
