@@ -29,7 +29,7 @@ final class ReadValues {
     /**
      * A state, which is null if the entity did not exist, and the step that has read it.
      *
-     * @param isAsked whether the rule has asked for it; otherwise it is the answer to a write
+     * @param isAsked whether the rule has asked for it; otherwise it is the answer to a write, which has the stored names because few are needed again
      */
     private record Read(@Nullable ObjectNode state, int step, boolean isAsked) {}
 
@@ -47,9 +47,7 @@ final class ReadValues {
     void written(EntityKey entity, EntityCommand command, JsonNode after) {
         var read = byEntity.isEmpty() ? null : byEntity.remove(entity);
         if (read == null || !read.isAsked()) {
-            if (steps.has(Guarantee.NO_LOST_UPDATES)
-                    && isAccessed(entity.noun())
-                    && Translation.value(entity.noun().shape(), after) instanceof ObjectNode state) {
+            if (steps.has(Guarantee.NO_LOST_UPDATES) && after instanceof ObjectNode state) {
                 byEntity.put(entity, new Read(state, steps.journal().index(), false));
             }
         } else if (Translation.value(entity.noun().shape(), after) instanceof ObjectNode state) {
@@ -87,10 +85,13 @@ final class ReadValues {
         if (fields.isEmpty()) {
             return null;
         }
+        var state = read.isAsked() || read.state() == null
+                ? read.state()
+                : Translation.value(entity.noun().shape(), read.state());
         return new Expect(
-                read.state() == null
-                        ? null
-                        : Json.object().<ObjectNode>setAll(read.state()).retain(fields),
+                state instanceof ObjectNode known
+                        ? Json.object().<ObjectNode>setAll(known).retain(fields)
+                        : null,
                 0);
     }
 
@@ -112,10 +113,6 @@ final class ReadValues {
                         .dataOf(rule.name())
                         .read()
                         .contains(DataUse.nameOf(noun.shape().type()) + "." + field);
-    }
-
-    private boolean isAccessed(NounModel noun) {
-        return noun.fields().stream().anyMatch(field -> isAccessed(noun, field.name()));
     }
 
     private static boolean isDeletion(EntityCommand command) {

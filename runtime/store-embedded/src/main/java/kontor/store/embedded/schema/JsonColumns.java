@@ -19,6 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts values that are stored whole in one column to and from JSON text, which any SQLite tool can show. */
 public final class JsonColumns {
+    /** Nearly all runs have the same release, whose text the writing thread would otherwise make for each. */
+    private static volatile ReleaseText lastRelease = new ReleaseText(RunRelease.UNKNOWN, RunRelease.UNKNOWN.id());
+
+    private record ReleaseText(RunRelease release, String text) {}
+
     private JsonColumns() {}
 
     private static String write(Object value, Class<?> type) {
@@ -63,8 +68,15 @@ public final class JsonColumns {
 
     /** Returns only the release's id if all other components have their defaults. */
     public static String release(RunRelease release) {
-        var plain = release.equals(RunRelease.of(release.id()));
-        return plain ? release.id() : write(release, RunRelease.class);
+        if (release.equals(RunRelease.of(release.id()))) {
+            return release.id();
+        }
+        var last = lastRelease;
+        if (!last.release().equals(release)) {
+            last = new ReleaseText(release, write(release, RunRelease.class));
+            lastRelease = last;
+        }
+        return last.text();
     }
 
     static RunRelease release(@Nullable String text) {
