@@ -63,6 +63,20 @@ class CheckedWritesTest {
         db.update($.Slot, "debt", $.Slot.number.to(db.get($.Slot, "debt").number() + payment.amount()));
     }
 
+    private static void readTwice(Order.Placed payment) {
+        long before = db.get($.Slot, "debt").number();
+        assertThat(db.list($.Slot)).isNotEmpty();
+        db.update($.Slot, "debt", $.Slot.number.to(before + payment.amount()));
+    }
+
+    private static void readBeforeATransaction(Order.Placed payment) {
+        long before = db.get($.Slot, "debt").number();
+        db.atomically(tx -> {
+            tx.upsert($.Slot, new Slot(payment.id(), tx.get($.Slot, "debt").number()));
+            tx.update($.Slot, "debt", $.Slot.number.to(before + payment.amount()));
+        });
+    }
+
     private static void modify(Order.Placed payment) {
         db.modify($.Slot, "debt", slot -> new Slot(slot.id(), slot.number() + payment.amount()));
     }
@@ -77,6 +91,8 @@ class CheckedWritesTest {
     static Stream<Arguments> forms() {
         return Stream.of(
                 form("a plain write", true, CheckedWritesTest::readAndSet),
+                form("a write from the first of two reads", true, CheckedWritesTest::readTwice),
+                form("a transaction from an earlier read", true, CheckedWritesTest::readBeforeATransaction),
                 form("modify", false, CheckedWritesTest::modify),
                 form("tx.get", false, CheckedWritesTest::transact));
     }

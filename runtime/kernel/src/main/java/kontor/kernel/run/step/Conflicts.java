@@ -42,7 +42,9 @@ final class Conflicts {
         }
         reserved.awaitUpgrade();
         var check = new Expect(expected.values(), reserved.versionAt(entity, reads.stepOf(entity)));
-        return new EntityCommand.Sequence(List.of(check, command));
+        var outdated = reserved.holds(entity) ? null : reads.outdated(entity, expected);
+        return new EntityCommand.Sequence(
+                outdated == null ? List.of(check, command) : List.of(check, outdated, command));
     }
 
     /**

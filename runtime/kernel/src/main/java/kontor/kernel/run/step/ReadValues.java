@@ -11,6 +11,7 @@ import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityCommand.Expect;
 import kontor.kernel.entity.EntityCommand.FieldChange;
 import kontor.kernel.model.DataUse;
+import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
@@ -30,8 +31,13 @@ final class ReadValues {
      * A state, which is null if the entity did not exist, and the step that has read it.
      *
      * @param isAsked whether the rule has asked for it; otherwise it is the answer to a write, which has the stored names because few are needed again
+     * @param earlier the other values that reads have seen since the last effect; null if there were no such reads
      */
-    private record Read(@Nullable ObjectNode state, int step, boolean isAsked) {}
+    private record Read(
+            @Nullable ObjectNode state,
+            int step,
+            boolean isAsked,
+            @Nullable ObjectNode earlier) {}
 
     ReadValues(RuleModel rule, Steps steps) {
         this.rule = rule;
@@ -40,7 +46,43 @@ final class ReadValues {
 
     /** Notes the answer to the current step. */
     void read(EntityKey entity, @Nullable ObjectNode state) {
-        byEntity.put(entity, new Read(state, steps.journal().index(), true));
+        var last = byEntity.get(entity);
+        var earlier = last != null && last.isAsked() && steps.journal().hasOnlyReadSince(last.step())
+                ? replaced(entity.noun(), last, state)
+                : null;
+        byEntity.put(entity, new Read(state, steps.journal().index(), true, earlier));
+    }
+
+    private static ObjectNode replaced(NounModel noun, Read last, @Nullable ObjectNode state) {
+        var earlier = Objects.requireNonNullElseGet(last.earlier(), Json::object);
+        for (var field : noun.fields()) {
+            var before = valueOf(field.name(), last.state());
+            if (!Equivalence.test(before, valueOf(field.name(), state))) {
+                earlier.set(field.name(), before);
+            }
+        }
+        return earlier;
+    }
+
+    private static JsonNode valueOf(String field, @Nullable ObjectNode state) {
+        return state != null && state.has(field) ? state.get(field) : Json.of(null);
+    }
+
+    /**
+     * Returns the values of expected fields that have changed between two reads, of which the rule may have used either. Returns null if there are
+     * none, or if it is too late to read again.
+     */
+    @Nullable
+    Expect outdated(EntityKey entity, Expect expected) {
+        var read = Objects.requireNonNull(byEntity.get(entity));
+        if (read.earlier() == null || !steps.journal().hasOnlyReadSince(read.step())) {
+            return null;
+        }
+        var values = read.earlier().deepCopy();
+        if (expected.values() instanceof ObjectNode fields) {
+            values.retain(fields.propertyStream().map(Map.Entry::getKey).toList());
+        }
+        return values.isEmpty() ? null : new Expect(values, 0);
     }
 
     /** Notes the run's own write, with which a later one must not conflict. Its answer does not replace a read, whose values the rule may still use. */
@@ -48,12 +90,12 @@ final class ReadValues {
         var read = byEntity.isEmpty() ? null : byEntity.remove(entity);
         if (read == null || !read.isAsked()) {
             if (steps.has(Guarantee.NO_LOST_UPDATES) && after instanceof ObjectNode state) {
-                byEntity.put(entity, new Read(state, steps.journal().index(), false));
+                byEntity.put(entity, new Read(state, steps.journal().index(), false, null));
             }
         } else if (Translation.value(entity.noun().shape(), after) instanceof ObjectNode state) {
             var known = read.state() == null ? state : Json.object().<ObjectNode>setAll(read.state());
             changes(entity.noun(), command).forEach(change -> known.set(change.field(), state.get(change.field())));
-            byEntity.put(entity, new Read(known, read.step(), true));
+            byEntity.put(entity, new Read(known, read.step(), true, null));
         }
     }
 
