@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import kontor.kernel.lint.BusinessCode;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
@@ -107,6 +108,22 @@ class RaceWarningsTest {
     }
 
     public static final class Careful implements Business {
+        private record Label(String text) {}
+
+        final Rule printing = every(DAILY, () -> db.delete($.Mark, new Label("m").toString()));
+        final Rule collecting = every(DAILY, () -> {
+            Consumer<Runnable> starter = Runnable::run;
+            Consumer<Runnable> other = Careful::start;
+            Runnable job = () -> db.delete($.Mark, "m");
+            Runnable last = () -> db.delete($.Mark, "n");
+            starter.accept(job);
+            other.accept(last);
+        });
+
+        private static void start(Runnable job) {
+            job.run();
+        }
+
         final Rule adding = every(
                 DAILY,
                 () -> db.update(

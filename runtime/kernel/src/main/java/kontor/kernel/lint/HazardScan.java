@@ -132,7 +132,10 @@ final class HazardScan {
                 }
             }
             course = atEnd;
-            lambdas.forEach(this::execute);
+            // A method reference may take another of them.
+            while (!lambdas.isEmpty()) {
+                execute(lambdas.removeFirst());
+            }
         }
 
         private String place() {
@@ -156,8 +159,12 @@ final class HazardScan {
                 case FieldInstruction load -> load(load);
                 case InvokeDynamicInstruction dynamic -> {
                     isComputed = true;
+                    // The handles of a record's equals, hashCode and toString name its fields.
                     lambdas.add(new Lambda(
-                            dynamic.typeSymbol().returnType().descriptorString(), MethodKey.handles(dynamic)));
+                            dynamic.typeSymbol().returnType().descriptorString(),
+                            MethodKey.handles(dynamic).stream()
+                                    .filter(handle -> handle.descriptor().startsWith("("))
+                                    .toList()));
                 }
                 case InvokeInstruction call -> call(MethodKey.of(call));
                 case LoadInstruction _ -> isComputed = true;
