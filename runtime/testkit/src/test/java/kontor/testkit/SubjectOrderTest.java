@@ -4,6 +4,7 @@ import static kontor.sdk.Do.about;
 import static kontor.sdk.Do.all;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.first;
+import static kontor.sdk.Do.minutes;
 import static kontor.sdk.Do.next;
 import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.send;
@@ -50,6 +51,11 @@ class SubjectOrderTest {
             all(List.of(12), Tally.Taken.class, number -> send($.Tally.take, new Tally.Take(hit.tally(), number)));
         });
 
+        final Rule finding = on($.Tally.dozed, hit -> {
+            var _ = db.find($.Tally, hit.tally()).orElseThrow(() -> new IllegalStateException("no tally"));
+            file(hit);
+        });
+
         final Rule taking = on($.Tally.take, take -> {
             file(new Hit(take.tally(), "", take.number()));
             return new Tally.Taken(1);
@@ -79,6 +85,15 @@ class SubjectOrderTest {
                 4L,
                 5L,
                 6L);
+    }
+
+    @Test
+    void aRunThatThrowsOnAnEmptyFindLetsTheCreationPassAndFindsItsEntityThen() {
+        rehearse(Office.class)
+                .when($.Tally.dozed, new Hit("t", "", 1))
+                .when($.Tally.hit, new Hit("t", "", 2))
+                .after(minutes(1))
+                .then(world -> assertThat(world.entity($.Tally, "t").seen()).containsExactly(2L, 1L));
     }
 
     @Test

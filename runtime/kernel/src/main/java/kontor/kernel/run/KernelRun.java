@@ -32,7 +32,6 @@ import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.agent.AgentSteps;
-import kontor.kernel.run.replay.AttemptBody;
 import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.replay.Values;
 import kontor.kernel.run.step.BatchInput;
@@ -176,8 +175,7 @@ public final class KernelRun implements Run {
     }
 
     private void body() {
-        AttemptBody body = this::answer;
-        var end = body.ended(rule.answers(), host.provisions().secrets());
+        var end = steps.ended(rule.answers(), this::answer);
         steps.journal().end(batch == null ? end : batch.unlessMemberWasErased(end));
     }
 

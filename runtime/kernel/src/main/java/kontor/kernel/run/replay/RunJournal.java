@@ -740,6 +740,19 @@ public final class RunJournal {
                         .find();
     }
 
+    /** Returns the target of the current step if it has found no entity, and is not recorded yet; otherwise null. */
+    @Nullable
+    String entityJustMissed() {
+        var last = unrecordedSteps.isEmpty() ? null : unrecordedSteps.getLast();
+        return last != null
+                        && last.index() == index
+                        && kind == StepKind.FIND
+                        && last.outcome() instanceof Done(var found)
+                        && found.isNull()
+                ? target
+                : null;
+    }
+
     /** Drops the current step if it has only read, and is not recorded yet. A retry then reads again. */
     void forgetLastRead() {
         unrecordedSteps.removeIf(step -> step.index() == index && kind.repeated() == StepKind.Repeated.ALWAYS);

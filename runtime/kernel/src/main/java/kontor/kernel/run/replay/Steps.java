@@ -591,6 +591,12 @@ public final class Steps {
 
     /** Runs the body, and ends the attempt with its result. Never returns. */
     public void end(boolean answers, AttemptBody body) {
-        journal.end(body.ended(answers, host.provisions().secrets()));
+        journal.end(ended(answers, body));
+    }
+
+    /** Runs the body, and returns how it ended. */
+    public End ended(boolean answers, AttemptBody body) {
+        return MissedEntities.failLikeGet(this, body)
+                .ended(answers, host.provisions().secrets());
     }
 }
