@@ -1,5 +1,6 @@
 package kontor.kernel.shard.scheduling;
 
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -60,9 +61,12 @@ public final class EventPlaces {
     private final Deque<Place> finished = new ArrayDeque<>();
 
     /** For each type, one rule of each business that shares its turns and may wait for it. */
-    private final Map<String, List<RuleModel>> waiters = new HashMap<>();
+    private final Map<String, List<Waiter>> waiters = new HashMap<>();
 
-    private @Nullable Model known;
+    /** An idle shard must not keep the classes of a replaced release. */
+    private WeakReference<Model> known = new WeakReference<>(null);
+
+    private record Waiter(String business, String rule) {}
 
     private static final class Event {
         final Effect.FindWaits message;
@@ -79,10 +83,10 @@ public final class EventPlaces {
         Instant until;
         boolean isLookedUp;
 
-        Event(Message message, RuleModel rule, Instant accepted) {
+        Event(Message message, Waiter waiter, Instant accepted) {
             this.message = new Effect.FindWaits(message.source(), message.id());
-            this.mailbox = new Mailbox(rule.business(), message.subject());
-            this.rule = rule.name();
+            this.mailbox = new Mailbox(waiter.business(), message.subject());
+            this.rule = waiter.rule();
             this.accepted = accepted;
             this.until = accepted.plus(PATIENCE);
         }
@@ -104,8 +108,8 @@ public final class EventPlaces {
 
     /** Notes a message whose own runs have queued. */
     public void accepted(Message message) {
-        for (var rule : waitersOf(message.type())) {
-            var event = new Event(message, rule, context.now());
+        for (var waiter : waitersOf(message.type())) {
+            var event = new Event(message, waiter, context.now());
             byMessage.computeIfAbsent(event.key(), _ -> new ArrayList<>(1)).add(event);
             expiring.add(event);
             var recent = unfollowed.computeIfAbsent(event.mailbox, _ -> new ArrayDeque<>(1));
@@ -116,11 +120,10 @@ public final class EventPlaces {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // Each deployment has its own instance.
-    private List<RuleModel> waitersOf(String type) {
+    private List<Waiter> waitersOf(String type) {
         var model = context.model();
-        if (known != model) {
-            known = model;
+        if (!known.refersTo(model)) {
+            known = new WeakReference<>(model);
             waiters.clear();
         }
         return waiters.computeIfAbsent(
@@ -131,6 +134,7 @@ public final class EventPlaces {
                         .collect(Collectors.toMap(RuleModel::business, rule -> rule, (first, _) -> first, TreeMap::new))
                         .values()
                         .stream()
+                        .map(rule -> new Waiter(rule.business(), rule.name()))
                         .toList());
     }
 
