@@ -72,6 +72,11 @@ final class UnfilledValues {
     void report(Map<Misfits.Misfit, RowTally> misfits, List<ChangeReport.Data> problems) {
         misfits.forEach((misfit, rows) -> {
             if (misfit.kind() == Misfits.Kind.ZERO && valued.contains(misfit.path()) && wasRemoved(misfit.path())) {
+                // This says more than the objection that a rule reads the field.
+                problems.removeIf(other -> !other.refused()
+                        && other.noun().equals(noun.name())
+                        && misfit.path().equals(other.field())
+                        && other.problem().startsWith(misfit.problem()));
                 problems.add(objection(
                         misfit.path(),
                         "is back, but in rows written meanwhile it " + misfit.problem()
