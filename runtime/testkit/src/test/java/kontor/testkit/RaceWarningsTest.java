@@ -8,6 +8,7 @@ import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.each;
 import static kontor.sdk.Do.every;
 import static kontor.sdk.Do.first;
+import static kontor.sdk.Do.newId;
 import static kontor.sdk.Do.next;
 import static kontor.sdk.Do.now;
 import static kontor.sdk.Do.on;
@@ -78,6 +79,12 @@ class RaceWarningsTest {
             });
             db.delete($.Mark, "m");
         });
+        final Rule counting = on(
+                $.Tally.gathered,
+                hit -> all(List.of(1, 2, 3), Integer.class, number -> {
+                    next($.Order.repeated, about(hit.tally()), days(3));
+                    return number;
+                }));
         final Rule pause =
                 on($.Tally.dozed, hit -> db.update($.Order, hit.tally(), $.Order.state.to(Order.State.LATE)));
         final Rule resume = on(
@@ -98,6 +105,7 @@ class RaceWarningsTest {
                     closing,
                     retried,
                     racing,
+                    counting,
                     pause,
                     resume);
         }
@@ -110,6 +118,10 @@ class RaceWarningsTest {
     public static final class Careful implements Business {
         private record Label(String text) {}
 
+        final Rule ownEvents = on($.Tally.gathered, _ -> {
+            all(List.of("a", "b"), atOnce(2), id -> next($.Order.repeated, about(id)));
+            all(List.of("a", "b"), atOnce(2), _ -> next($.Order.repeated, about(newId())));
+        });
         final Rule printing = every(DAILY, () -> db.delete($.Mark, new Label("m").toString()));
         final Rule collecting = every(DAILY, () -> {
             Consumer<Runnable> starter = Runnable::run;
@@ -194,14 +206,19 @@ class RaceWarningsTest {
                         "KON-1754 retried",
                         "KON-1181 racing",
                         "KON-1183 racing",
+                        "KON-1184 counting",
                         "KON-1755 pause, resume");
     }
 
     @Test
-    void editionTwoIsOnlyWarnedOfTheWritesThatItCannotComputeAgain() {
+    void editionTwoIsOnlyWarnedOfWhatItCannotMend() {
         assertThat(warnings(books(true)))
                 .containsExactlyInAnyOrder(
-                        "KON-1753 afterEffect", "KON-1753 fromMessage", "KON-1753 loop", "KON-1753 otherCondition");
+                        "KON-1753 afterEffect",
+                        "KON-1753 fromMessage",
+                        "KON-1753 loop",
+                        "KON-1753 otherCondition",
+                        "KON-1184 counting");
     }
 
     @Test

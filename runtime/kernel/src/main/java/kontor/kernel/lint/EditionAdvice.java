@@ -107,6 +107,12 @@ record EditionAdvice(Model model, List<RuleModel> rules, RuleFacts facts) {
     private static @Nullable Caveat caveat(RuleModel rule, Kind kind, String place) {
         return switch (kind) {
             case READS_TIME, EACH -> null;
+            case EQUAL_WAITS ->
+                new Caveat(
+                        Code.EVENT_COUNTS_IN_EACH_BRANCH + " rule " + rule.name()
+                                + " waits for the same event in each branch of all(...) (" + place
+                                + "), so one event ends all these waits, in every edition. To count events, call next(...) in a loop; to let one event start all branches, wait before all(...)",
+                        null);
             case WAITS ->
                 !skipsTicks(rule)
                         ? null
@@ -252,8 +258,8 @@ record EditionAdvice(Model model, List<RuleModel> rules, RuleFacts facts) {
                                 "the next tick starts while a run sleeps or waits (" + place + ")");
                     }
                 }
-                case EFFECT_AFTER_EACH -> {
-                    // It is a case of EACH.
+                case EFFECT_AFTER_EACH, EQUAL_WAITS -> {
+                    // The first is a case of EACH, and no edition changes the second.
                 }
             }
         });

@@ -291,6 +291,13 @@ final class HazardScan {
             }
         }
 
+        private boolean waitsLikeItsSiblings(Lambda branch) {
+            return branch.bodies().stream()
+                    .map(code::index)
+                    .anyMatch(index -> index >= 0
+                            && EqualWaits.in(code.methods().get(index).model()));
+        }
+
         private void effect() {
             course.pending.forEach((kind, place) -> found.places().putIfAbsent(kind, place));
             course.interrupted(place());
@@ -306,7 +313,11 @@ final class HazardScan {
             if (noun != null) {
                 course.read(noun, place());
             }
-            lambdasOf(call).forEach(this::execute);
+            var branches = lambdasOf(call);
+            branches.forEach(this::execute);
+            if (call.name().equals("all") && branches.stream().anyMatch(this::waitsLikeItsSiblings)) {
+                found.places().putIfAbsent(Kind.EQUAL_WAITS, place());
+            }
             parent.mayFail = course.mayFail && !isEach;
             course = parent;
             if (isEach) {

@@ -27,7 +27,8 @@ record Hazards(
         EACH,
         EFFECT_AFTER_EACH,
         EFFECT_AFTER_STOPPED_UNDO,
-        FIRST_OF_EVENTS
+        FIRST_OF_EVENTS,
+        EQUAL_WAITS
     }
 
     /**
