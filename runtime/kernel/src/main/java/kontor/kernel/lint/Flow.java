@@ -31,6 +31,7 @@ public final class Flow {
             Map.entry("tryCreate", ".created"),
             Map.entry("update", ".updated"),
             Map.entry("tryUpdate", ".updated"),
+            Map.entry("modify", ".updated"),
             Map.entry("upsert", ".updated"),
             Map.entry("delete", ".deleted"));
 

@@ -73,6 +73,11 @@ class FlowTest {
     }
 
     @Test
+    void soIsAModification() {
+        assertThat(of(() -> db.modify($.Task, "t", task -> task))).containsExactly("writes Task.updated");
+    }
+
+    @Test
     void aTransactionWritesWhatItChangesAndNotWhatItRequiresOrReturns() {
         assertThat(of(() -> {
                     var committed = db.atomically(tx -> {
