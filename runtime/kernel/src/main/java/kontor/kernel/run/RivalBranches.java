@@ -17,6 +17,7 @@ import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.WaitQueries;
 import kontor.kernel.where.Wanted;
 import kontor.sdk.spi.Backoff;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,9 @@ final class RivalBranches {
     /** After these, which take about half a minute, a branch gives up its thread for a while. */
     private static final int MAX_LOOKS = 64;
 
+    /** After this time since the call, a sibling that cannot be found may have ended and been deleted. */
+    private static final Duration OUTAGE = Duration.ofHours(1);
+
     /** A stamp may be slightly ahead of the clock. */
     private static final Duration SKEW = Duration.ofSeconds(1);
 
@@ -39,8 +43,10 @@ final class RivalBranches {
     /** How a sibling stands to this branch, from the weakest claim to the strongest. */
     private enum Claim {
         NONE,
-        /** It has not begun yet, or has its result and is about to stop this branch. Neither lasts long. */
+        /** It is at work, and may be about to wait. */
         BRIEF,
+        /** It has not begun yet, or has its result and is about to stop this branch. Either lasts long only in an outage. */
+        PENDING,
         /** It is at work on an earlier event. */
         EARLIER
     }
@@ -65,12 +71,15 @@ final class RivalBranches {
         }
         for (int looks = 1; !host.isStopping() && !ticket.run().isCancelling(); looks++) {
             var claim = strongestClaim(call, acceptedOf(found));
-            if (claim == Claim.NONE || (claim == Claim.BRIEF && looks >= MAX_LOOKS)) {
+            boolean mayExpire = claim == Claim.BRIEF
+                    || (claim == Claim.PENDING
+                            && host.clock().isAfter(call.startedAt().plus(OUTAGE)));
+            if (claim == Claim.NONE || (mayExpire && looks >= MAX_LOOKS)) {
                 return;
             }
             if (looks >= MAX_LOOKS) {
-                journal.finish(
-                        new RunHost.End.Unreachable("another branch of its first(...) is at work on an earlier event"));
+                journal.finish(new RunHost.End.Unreachable(
+                        "another branch of its first(...) may be at work on an earlier event"));
             }
             host.pause(PAUSES.pause(looks));
             journal.checkpoint();
@@ -89,7 +98,7 @@ final class RivalBranches {
                     break;
                 }
                 // Of two branches with the same event, the first in the list wins.
-                var claim = sibling == null ? Claim.BRIEF : claimOf(sibling, item < self ? own.plusNanos(1) : own);
+                var claim = sibling == null ? Claim.PENDING : claimOf(sibling, item < self ? own.plusNanos(1) : own);
                 strongest = claim.compareTo(strongest) > 0 ? claim : strongest;
             }
         }
@@ -109,6 +118,9 @@ final class RivalBranches {
         var taken = StepKind.taken(sibling.steps());
         var wait =
                 taken.reversed().stream().filter(StepKind.NEXT::is).findFirst().orElse(null);
+        if (taken.isEmpty() && (run.state() == RunState.RUNNING || isInOutage(run))) {
+            return Claim.PENDING;
+        }
         if (wait == null) {
             boolean isBeginning =
                     run.state() == RunState.RUNNING && taken.stream().noneMatch(step -> step.outcome() == null);
@@ -121,9 +133,15 @@ final class RivalBranches {
             return Claim.NONE;
         }
         if (run.state() == RunState.COMPLETED || run.awaitsParent()) {
-            return Claim.BRIEF;
+            return Claim.PENDING;
         }
-        return run.state() == RunState.RUNNING || run.state() == RunState.WAITING ? Claim.EARLIER : Claim.NONE;
+        return run.state().ended() || run.state() == RunState.SLEEPING ? Claim.NONE : Claim.EARLIER;
+    }
+
+    private static boolean isInOutage(RunRecord run) {
+        return run.state() == RunState.RETRYING
+                && run.error() != null
+                && Code.fateOf(run.error().code()) == Code.Fate.OUTAGE;
     }
 
     // Its own search may not have ended yet.

@@ -47,7 +47,7 @@ class DrawnProgramsTest {
     @Test
     @Simulator
     void underFaults() {
-        Seeds.first(SEEDS).forEach(DrawnProgramsTest::simulate);
+        Seeds.first(SEEDS, 1365076428, 1002589978).forEach(DrawnProgramsTest::simulate);
     }
 
     static Class<? extends Business> business(long seed) {
