@@ -264,7 +264,7 @@ final class DataScan implements RuleAnalysis {
         }
     }
 
-    /** Collects the fields on which the code calls {@code to}, {@code plus} and the like, and those of the records that it upserts. */
+    /** Collects the fields on which the code calls {@code to}, {@code plus} and the like, and those of the records that it upserts or modifies. */
     private record Changes(Model model, Wires wires, Set<String> fields) implements Operands.Interpreter {
         @Override
         public Object field(FieldInstruction load) {
@@ -286,6 +286,11 @@ final class DataScan implements RuleAnalysis {
                 if (call.name().equalsString("upsert")) {
                     noun.fields().forEach(one -> fields.add(noun.name() + "." + one.name()));
                 }
+            }
+            if (call.name().equalsString("modify")
+                    && arguments.size() == 4
+                    && arguments.get(1) instanceof NounModel noun) {
+                noun.fields().forEach(one -> fields.add(noun.name() + "." + one.name()));
             }
             return Operands.UNKNOWN;
         }
