@@ -4,7 +4,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kontor.sdk.EarlyAnswer;
 import kontor.sdk.KontorException;
-import kontor.sdk.Rule.Guarantee;
 import kontor.sdk.spi.Code;
 
 /**
@@ -14,17 +13,15 @@ import kontor.sdk.spi.Code;
 final class MissedEntities {
     private MissedEntities() {}
 
-    static AttemptBody failLikeGet(Steps steps, AttemptBody body) {
+    static AttemptBody failLikeGet(RunJournal journal, AttemptBody body) {
         return () -> {
             try {
                 return body.run();
             } catch (KontorException | EarlyAnswer e) {
                 throw e;
             } catch (RuntimeException e) {
-                if (steps.has(Guarantee.SUBJECT_ORDER)
-                        && isFromOptional(e)
-                        && steps.journal().entityJustMissed() instanceof String target) {
-                    steps.journal().forgetLastRead();
+                if (isFromOptional(e) && journal.entityJustMissed() instanceof String target) {
+                    journal.forgetLastRead();
                     var names = target.split("/", 2);
                     throw new KontorException(
                             Code.NO_ENTITY,

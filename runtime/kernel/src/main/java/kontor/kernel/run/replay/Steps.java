@@ -596,7 +596,7 @@ public final class Steps {
 
     /** Runs the body, and returns how it ended. */
     public End ended(boolean answers, AttemptBody body) {
-        return MissedEntities.failLikeGet(this, body)
+        return (has(Guarantee.SUBJECT_ORDER) ? MissedEntities.failLikeGet(journal, body) : body)
                 .ended(answers, host.provisions().secrets());
     }
 }
