@@ -33,6 +33,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Causes;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Index;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -243,7 +244,9 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
         }
     }
 
-    private byte @Nullable [] classFile(String internalName) {
+    /** Returns a class file of the release; null if there is none. */
+    @ApiStatus.Internal
+    public byte @Nullable [] classFile(String internalName) {
         return resource(internalName + ".class");
     }
 

@@ -31,7 +31,6 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Ticket;
 import kontor.sdk.Retry;
-import kontor.sdk.spi.Code;
 import kontor.testkit.virtual.Outside;
 import kontor.testkit.virtual.Witness;
 import org.jspecify.annotations.Nullable;
@@ -109,9 +108,7 @@ final class Disturbances {
                 ? Optional.<Instant>empty()
                 : runs.get().stream()
                         .filter(run -> run.state() == RunState.RETRYING && run.attempts() <= 1)
-                        .filter(run -> failedRuns.contains(run.id())
-                                || (run.error() != null
-                                        && Code.NO_ENTITY.is(run.error().code())))
+                        .filter(run -> failedRuns.contains(run.id()) || run.lacksEntity())
                         .flatMap(run -> Stream.ofNullable(run.dueAt()))
                         .filter(due -> due.isAfter(now) && !due.isAfter(now.plus(BRIEF)))
                         .min(Comparator.naturalOrder());

@@ -335,6 +335,12 @@ public record RunRecord(
         return state == RunState.BLOCKED || (state == RunState.RUNNING && wakeAt != null);
     }
 
+    /** Whether its last attempt has failed because an entity does not exist. */
+    @ApiStatus.Internal
+    public boolean lacksEntity() {
+        return error != null && Code.NO_ENTITY.is(error.code());
+    }
+
     /** Returns when its timer is due; null if it has none. */
     @ApiStatus.Internal
     public @Nullable Instant timerAt() {

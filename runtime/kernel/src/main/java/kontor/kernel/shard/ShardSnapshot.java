@@ -13,7 +13,6 @@ import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
-import kontor.sdk.spi.Code;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -141,7 +140,7 @@ public record ShardSnapshot(
                     run.queued() == PreviousAttempt.NONE,
                     mix(mix(run.source().length(), run.source()), run.message()),
                     run.source().equals(Message.RUNS),
-                    run.error() != null && Code.NO_ENTITY.is(run.error().code()));
+                    run.lacksEntity());
         }
 
         // FNV-1a. A million runs may be listed, and a text for each would take a hundred bytes.

@@ -1,7 +1,5 @@
 package kontor.node.release;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.Instruction;
@@ -19,7 +17,6 @@ import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.lint.ClassFiles;
 import kontor.node.Businesses;
 import org.jetbrains.annotations.ApiStatus;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the constants that a release passes to {@code ai.model} with the configuration. It reads the businesses and the
@@ -31,8 +28,8 @@ public final class ModelNames {
     private final Set<String> visited = new HashSet<>();
     private final Map<String, String> classByModel = new TreeMap<>();
 
-    private ModelNames(ClassLoader loader) {
-        files = new ClassFiles(name -> bytes(loader, name));
+    private ModelNames(Businesses businesses) {
+        files = new ClassFiles(businesses::classFile);
     }
 
     /** Returns a line for each name that another model, or none, would answer to. */
@@ -41,7 +38,7 @@ public final class ModelNames {
         if (settings.reachable().isEmpty()) {
             return List.of();
         }
-        var names = new ModelNames(businesses.loader());
+        var names = new ModelNames(businesses);
         businesses.classes().stream()
                 .filter(type -> type != BuiltIn.class)
                 .forEach(type -> names.visit(type.getName().replace('.', '/')));
@@ -79,13 +76,5 @@ public final class ModelNames {
 
     private static String packageOf(String name) {
         return name.substring(0, name.lastIndexOf('/') + 1);
-    }
-
-    private static byte @Nullable [] bytes(ClassLoader loader, String name) {
-        try (var in = loader.getResourceAsStream(name + ".class")) {
-            return in == null ? null : in.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

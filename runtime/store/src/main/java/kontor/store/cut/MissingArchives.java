@@ -11,14 +11,18 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class MissingArchives {
     /** A daily backup has failed or was never scheduled if its newest archive is older than this. */
-    public static final Duration STALE = Duration.ofHours(25);
+    private static final Duration STALE = Duration.ofHours(25);
 
     private MissingArchives() {}
+
+    public static boolean isStale(Instant archive, Instant now) {
+        return archive.plus(STALE).isBefore(now);
+    }
 
     /** Returns a warning unless the place has a recent archive. */
     public static Optional<String> warning(Place place, Instant now) {
         var newest = new Archives(place).lastUpTo(null);
-        if (newest.filter(moment -> !moment.plus(STALE).isBefore(now)).isPresent()) {
+        if (newest.filter(moment -> !isStale(moment, now)).isPresent()) {
             return Optional.empty();
         }
         return Optional.of(

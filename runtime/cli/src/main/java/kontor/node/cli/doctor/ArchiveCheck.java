@@ -27,7 +27,7 @@ final class ArchiveCheck {
             }
             var now = Instant.now();
             var found = place.address() + " reaches " + newest + " (" + TimeFormat.relative(newest, now) + ")";
-            return newest.plus(MissingArchives.STALE).isBefore(now)
+            return MissingArchives.isStale(newest, now)
                     ? Diagnosis.note(NAME, found, ADVICE)
                     : Diagnosis.ok(NAME, found);
         } catch (KontorException e) {

@@ -19,6 +19,7 @@ import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.replay.Values;
+import kontor.kernel.where.Filters;
 import kontor.sdk.Db;
 import kontor.sdk.KontorException;
 import kontor.sdk.Rule.Guarantee;
@@ -97,12 +98,11 @@ public final class CheckedWrites {
 
     /** Returns the entity after the changes, or JSON null if it does not exist or does not meet the condition. */
     public JsonNode tryUpdate(NounModel noun, String id, Where<?> where, List<? extends Change<?>> changes) {
-        var after = entities.tryUpdate(noun, id, where, changes);
+        var condition = Filters.json(Filters.of(noun, where));
+        var changed = EntitySteps.json(changes);
+        var after = entities.tryUpdate(noun, id, condition, changed);
         if (!after.isNull()) {
-            reads.written(
-                    new EntityKey(noun, id),
-                    new EntityCommand.Update(FieldChange.in(EntitySteps.json(changes)), false),
-                    after);
+            reads.written(new EntityKey(noun, id), new EntityCommand.Update(FieldChange.in(changed), false), after);
         }
         return after;
     }

@@ -98,9 +98,7 @@ public final class EntitySteps {
     }
 
     /** Returns the entity after the changes, or JSON null if it does not exist or does not meet the condition. */
-    public JsonNode tryUpdate(NounModel noun, String id, Where<?> where, List<? extends Change<?>> changes) {
-        var condition = Filters.json(Filters.of(noun, where));
-        var changed = json(changes);
+    JsonNode tryUpdate(NounModel noun, String id, JsonNode condition, JsonNode changed) {
         var request = Json.object().<ObjectNode>set("where", condition).set("changes", changed);
         var outcome = steps.effect(StepKind.TRY_UPDATE, noun.name() + "/" + id, request, (step, hash) -> {
             awaitUpgrade("db.tryUpdate");

@@ -16,7 +16,6 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachPage;
 import kontor.sdk.Rule.Guarantee;
-import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The pages of {@code each} steps whose rows are visited here, until the last of their runs has ended. */
@@ -94,9 +93,7 @@ public final class OpenPages {
         if (pages.get(row.message()) instanceof Page page) {
             // Like its parent, a branch lets later messages pass if it lacks an entity, or waits long for other runs.
             boolean isStuck = page.holdsSubject
-                    ? row.state() == RunState.RETRYING
-                            && !(row.error() != null
-                                    && Code.NO_ENTITY.is(row.error().code()))
+                    ? row.state() == RunState.RETRYING && !row.lacksEntity()
                     : row.state() == RunState.RETRYING || row.state() == RunState.BLOCKED || waitsForOtherRuns;
             if (isStuck) {
                 page.stuck.add(row.id());

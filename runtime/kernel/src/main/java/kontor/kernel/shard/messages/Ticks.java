@@ -99,6 +99,11 @@ public final class Ticks {
             last = last == null || last.isBefore(tick) ? tick : last;
         }
 
+        /** Returns the tick that waits for the open run, unless the given one is later. */
+        Instant waitingOr(Instant tick) {
+            return waiting != null && waiting.isAfter(tick) ? waiting : tick;
+        }
+
         /** Returns the first tick after the last one, if it is due. */
         Optional<Instant> owed(Instant now) {
             return last == null ? Optional.empty() : ticks.cron().next(last).filter(tick -> !tick.isAfter(now));
@@ -247,7 +252,7 @@ public final class Ticks {
 
     private static void reportMissed(Schedule schedule, Instant last, Instant latest, Out out) {
         // A tick that waits for the open run is reported as skipped.
-        var after = schedule.waiting != null && schedule.waiting.isAfter(last) ? schedule.waiting : last;
+        var after = schedule.waitingOr(last);
         var cron = schedule.ticks.cron();
         int count = cron.between(after, latest, Effect.TicksMissed.MOST + 1).size() - 1;
         if (count > 0) {
@@ -298,7 +303,7 @@ public final class Ticks {
     }
 
     private void runOwed(Schedule schedule, Instant last, Instant now, Out out) {
-        var after = schedule.waiting != null && schedule.waiting.isAfter(last) ? schedule.waiting : last;
+        var after = schedule.waitingOr(last);
         var cron = schedule.ticks.cron();
         var owed = cron.between(after, now, (int) OVERTAKEN.toSeconds() + 1);
         var tolerance = owed.size() > 1 ? OVERTAKEN : LATE;
