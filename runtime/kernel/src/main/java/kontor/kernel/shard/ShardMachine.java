@@ -62,6 +62,7 @@ import kontor.kernel.shard.messages.Ticks;
 import kontor.kernel.shard.scheduling.Dispatcher;
 import kontor.kernel.shard.scheduling.EventPlaces;
 import kontor.kernel.shard.scheduling.LoadedRuns;
+import kontor.kernel.shard.scheduling.RecoveredEvents;
 import kontor.kernel.shard.scheduling.RecoveryOrder;
 import kontor.kernel.shard.scheduling.RunMemory;
 import kontor.kernel.shard.scheduling.RunQueue;
@@ -250,6 +251,7 @@ public final class ShardMachine {
         participants.recover(snapshot.flow(), now, out);
         coordinator.recover(snapshot.flow(), now, out);
         passes.recover(snapshot.flow(), now, out);
+        order.restoreParents(snapshot.flow(), out);
         order.restoreAtGates(now);
         visits.recover(snapshot.flow(), out);
         // Pages first: one of their runs may end while it is recovered.
@@ -262,6 +264,7 @@ public final class ShardMachine {
         outbox.resend(out);
         each.recover(snapshot.each(), Moment.of(now), out);
         rows.recover(now, out);
+        snapshot.each().forEach(open -> childrenMayRest(open.run(), open.step(), out));
         runs.pauseParents(now, out);
 
         snapshot.waiting().forEach(waiting -> recover(waiting, timeouts.get(waiting.run()), out));
@@ -278,7 +281,12 @@ public final class ShardMachine {
                         snapshot.active().stream().map(active -> ListedRun.of(active.run())),
                         snapshot.listed().stream())
                 .toList();
+        var places = new RecoveredEvents(order, turns, events);
+        places.begin(snapshot.flow(), all, out);
         RecoveryOrder.visit(all, order::keyOf, run -> order.isTurnTaken(run.rule(), run.subject()), run -> {
+            if (!places.reach(run)) {
+                return;
+            }
             if (read.get(run.id()) instanceof ActiveRun active) {
                 context.clock().observe(active.message().accepted());
                 suspended.recover(active, now, out);
@@ -291,6 +299,7 @@ public final class ShardMachine {
                 timeouts.put(run.id(), run.wakeAt());
             }
         });
+        places.end();
         return timeouts;
     }
 
@@ -507,6 +516,7 @@ public final class ShardMachine {
             // A recovery cannot see that without the run's steps.
             dispatcher.forget(run, out);
         }
+        events.read(active);
         if (members.loaded(run, active, now, out) || jointUndo.loaded(run, active, Moment.of(now), out)) {
             visits.changed(run, out);
             operations.readAgain(run, now, out);

@@ -70,6 +70,11 @@ public final class ShardContext {
         hasNodeWithoutEditions = older;
     }
 
+    /** Whether the cluster has a node of version 0.4.0 or earlier, which may take this shard over. */
+    public boolean hasNodeWithoutEditions() {
+        return hasNodeWithoutEditions.getAsBoolean();
+    }
+
     /** Returns the guarantees with which a run begins. An older node that took it over could not replay the steps that they add. */
     public Guarantees guaranteesOf(RuleModel rule) {
         var wanted = model.guaranteesOf(rule);

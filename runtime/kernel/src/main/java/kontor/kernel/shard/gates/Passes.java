@@ -17,6 +17,7 @@ import kontor.kernel.flow.Routes;
 import kontor.kernel.flow.RunKeys;
 import kontor.kernel.flow.Stage;
 import kontor.kernel.flow.TransactionRow;
+import kontor.kernel.flow.TurnRow;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.RuleModel;
@@ -380,8 +381,8 @@ public final class Passes {
             switch (row) {
                 case GateEntry entry -> gates.recover(entry);
                 case Notice notice -> notices.recover(notice);
-                case TransactionRow _, FlowRow.Visiting _ -> {
-                    // Coordinator, Participants and PageVisits recover these.
+                case TransactionRow _, TurnRow _, FlowRow.Visiting _ -> {
+                    // Other parts recover these.
                 }
                 case Pass pass -> {
                     passes.recover(pass);

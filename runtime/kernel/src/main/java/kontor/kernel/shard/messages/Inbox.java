@@ -174,7 +174,7 @@ public final class Inbox {
                 runs.fail(run, message, error, out);
             }
         }
-        events.accepted(message);
+        events.accepted(message, out);
     }
 
     /** The runs of a message, and by their ids the errors of those that fail without executing. */

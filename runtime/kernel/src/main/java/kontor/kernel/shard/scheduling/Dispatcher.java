@@ -194,7 +194,7 @@ public final class Dispatcher {
         var before = place.stage;
         queue.move(place, Stage.KEPT);
         place.lends = false;
-        place.waitsForBranches = false;
+        order.endBranches(place, out);
         place.need = need(loaded, rule, before.isQueued() && place.need == Need.MEMORY_AND_PACE);
         place.bytes = loaded.bytes();
         place.isUntouched = loaded.isUntouched();
@@ -321,6 +321,7 @@ public final class Dispatcher {
     public void forget(String run, Out out) {
         if (turns.find(run) instanceof Place place) {
             queue.move(place, Stage.KEPT);
+            order.endBranches(place, out);
             handOn(place, out);
             turns.remove(place);
         }

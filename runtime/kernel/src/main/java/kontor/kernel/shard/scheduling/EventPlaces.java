@@ -8,24 +8,31 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kontor.kernel.Names;
+import kontor.kernel.flow.TurnRow;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Deployment;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.core.PendingReads;
 import kontor.kernel.shard.core.ShardContext;
@@ -36,7 +43,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the place of an event in the shared order of its subject, for the runs that it wakes. The shard does not know its waits, and learns of a match
  * only after later messages may have come. So a placeholder precedes these. When it has the turn, it looks the waits up, and it leaves once their
- * runs have queued before it. An event that no message follows costs no lookup. Nothing is stored.
+ * runs have queued before it. An event that no message follows costs no lookup. Each event has a row meanwhile, from which
+ * {@link RecoveredEvents} restores it.
  */
 public final class EventPlaces {
     /** After this time an event has woken its runs, or the store is failing and they must not hold up their subject. */
@@ -59,6 +67,12 @@ public final class EventPlaces {
     private final SequencedSet<Event> lookingUp = new LinkedHashSet<>();
     private final Deque<Effect.FindWaits> unasked = new ArrayDeque<>();
     private final Deque<Place> finished = new ArrayDeque<>();
+    private final Deque<String> obsoleteRows = new ArrayDeque<>();
+
+    /** The recovered runs that have woken, and are being read in order to learn by which event. */
+    private final Set<String> unplaced = new HashSet<>();
+
+    private long lastNumber;
 
     /** For each type, one rule of each business that shares its turns and may wait for it. */
     private final Map<String, List<Waiter>> waiters = new HashMap<>();
@@ -71,8 +85,7 @@ public final class EventPlaces {
     private static final class Event {
         final Effect.FindWaits message;
         final Mailbox mailbox;
-        final String rule;
-        final Instant accepted;
+        final TurnRow.Event row;
 
         /** The runs that it may wake and that have not queued yet, each with the step of its wait if it has not received the event. */
         final Map<String, Integer> expected = new HashMap<>();
@@ -83,12 +96,11 @@ public final class EventPlaces {
         Instant until;
         boolean isLookedUp;
 
-        Event(Message message, Waiter waiter, Instant accepted) {
-            this.message = new Effect.FindWaits(message.source(), message.id());
-            this.mailbox = new Mailbox(waiter.business(), message.subject());
-            this.rule = waiter.rule();
-            this.accepted = accepted;
-            this.until = accepted.plus(PATIENCE);
+        Event(TurnRow.Event row, Mailbox mailbox, Instant now) {
+            this.message = new Effect.FindWaits(row.source(), row.id());
+            this.mailbox = mailbox;
+            this.row = row;
+            this.until = now.plus(PATIENCE);
         }
 
         String key() {
@@ -107,17 +119,69 @@ public final class EventPlaces {
     }
 
     /** Notes a message whose own runs have queued. */
-    public void accepted(Message message) {
+    public void accepted(Message message, Out out) {
         for (var waiter : waitersOf(message.type())) {
-            var event = new Event(message, waiter, context.now());
-            byMessage.computeIfAbsent(event.key(), _ -> new ArrayList<>(1)).add(event);
-            expiring.add(event);
-            var recent = unfollowed.computeIfAbsent(event.mailbox, _ -> new ArrayDeque<>(1));
-            recent.add(event);
-            if (recent.size() > MAX_UNFOLLOWED) {
-                drop(recent.getFirst());
+            var mailbox = new Mailbox(waiter.business(), message.subject());
+            var order = turns.orderOf(context.model().firstNameOf(waiter.rule()), message.subject(), mailbox);
+            var last = order == null ? null : order.last(place -> !isPlaceholder(place));
+            var row = new TurnRow.Event(
+                    ++lastNumber,
+                    message.source(),
+                    message.id(),
+                    waiter.rule(),
+                    message.subject(),
+                    context.now(),
+                    last == null ? null : last.run);
+            if (!context.hasNodeWithoutEditions()) {
+                out.event(new ShardEvent.FlowMoved(row.name(), row));
             }
+            add(row, mailbox);
         }
+    }
+
+    /** Puts an event behind the runs that are in its order now. */
+    void add(TurnRow.Event row, Mailbox mailbox) {
+        lastNumber = Math.max(lastNumber, row.number());
+        var event = new Event(row, mailbox, context.now());
+        byMessage.computeIfAbsent(event.key(), _ -> new ArrayList<>(1)).add(event);
+        expiring.add(event);
+        var recent = unfollowed.computeIfAbsent(mailbox, _ -> new ArrayDeque<>(1));
+        recent.add(event);
+        if (recent.size() > MAX_UNFOLLOWED) {
+            drop(recent.getFirst());
+        }
+    }
+
+    /** Reads a recovered run that has woken. Until then, it may belong before any of these events. */
+    void place(String run, List<TurnRow.Event> rows) {
+        for (var row : rows) {
+            byMessage.getOrDefault(keyOf(row.source(), row.id()), List.of()).stream()
+                    .filter(event -> event.row.equals(row))
+                    .forEach(event -> expect(event, run, -1));
+        }
+        unplaced.add(run);
+        reads.answered(run);
+    }
+
+    /** Notes a run that has been read and is about to be handled. A recovered one takes the place of the event that has ended its last step. */
+    public void read(ActiveRun active) {
+        var run = active.run();
+        if (unplaced.isEmpty() || !unplaced.remove(run.id())) {
+            return;
+        }
+        var candidates = List.copyOf(byRun.getOrDefault(run.id(), List.of()));
+        var last = active.steps().isEmpty() ? null : active.steps().getLast();
+        var id = last != null && StepKind.NEXT.is(last) && last.outcome() instanceof Outcome.Done(var found)
+                ? found.path("id").asText()
+                : "";
+        var since = Objects.requireNonNullElse(run.wakeAt(), Instant.MAX);
+        var own = Stream.concat(
+                        candidates.stream().filter(event -> event.row.id().equals(id)),
+                        candidates.stream()
+                                .filter(event -> !event.row.accepted().isBefore(since)))
+                .findFirst()
+                .orElse(null);
+        candidates.stream().filter(event -> event != own).forEach(event -> served(event, run.id()));
     }
 
     private List<Waiter> waitersOf(String type) {
@@ -179,7 +243,12 @@ public final class EventPlaces {
     /** Returns when the event was accepted that has woken a run; null if the run takes no event's place. */
     @Nullable
     Instant wokenAt(String run, Mailbox mailbox) {
-        return eventOf(run, mailbox) instanceof Event event ? event.accepted : null;
+        return eventOf(run, mailbox) instanceof Event event ? event.row.accepted() : null;
+    }
+
+    /** Whether a run takes the place of an event that has the turn. */
+    boolean inheritsTurn(String run, Mailbox mailbox) {
+        return eventOf(run, mailbox) instanceof Event event && event.place != null && event.place.hasTurn();
     }
 
     private @Nullable Event eventOf(String run, Mailbox mailbox) {
@@ -194,9 +263,9 @@ public final class EventPlaces {
         var name = event.mailbox.business() + "\n" + event.key();
         var place = turns.join(
                 name,
-                context.model().firstNameOf(event.rule),
+                context.model().firstNameOf(event.row.rule()),
                 event.mailbox.subject(),
-                event.accepted,
+                event.row.accepted(),
                 event.mailbox,
                 TurnQueue.Claim.PLAIN);
         event.place = place;
@@ -247,11 +316,15 @@ public final class EventPlaces {
     public void loaded(String run, @Nullable ActiveRun active) {
         for (var event : byRun.isEmpty() ? List.<Event>of() : List.copyOf(byRun.getOrDefault(run, List.of()))) {
             if (active == null || !isAboutToWake(active, event)) {
-                event.expected.remove(run);
-                remove(byRun, run, event);
-                dropIfServed(event);
+                served(event, run);
             }
         }
+    }
+
+    private void served(Event event, String run) {
+        event.expected.remove(run);
+        remove(byRun, run, event);
+        dropIfServed(event);
     }
 
     private boolean isAboutToWake(ActiveRun active, Event event) {
@@ -281,6 +354,7 @@ public final class EventPlaces {
         remove(unfollowed, event.mailbox, event);
         expiring.remove(event);
         lookingUp.remove(event);
+        obsoleteRows.add(event.row.name());
         if (event.place instanceof Place place && byPlace.remove(place) != null) {
             finished.add(place);
         }
@@ -305,14 +379,18 @@ public final class EventPlaces {
                 drop(event);
             }
         }
+        while (!obsoleteRows.isEmpty()) {
+            out.event(new ShardEvent.FlowMoved(obsoleteRows.remove(), null));
+            out.boundary();
+        }
         while (!unasked.isEmpty()) {
             out.effect(unasked.remove());
         }
         return finished.poll();
     }
 
-    /** Whether a placeholder has the turn, and so needs its time limit. */
+    /** Whether an event has a time limit. */
     public boolean needsNudge() {
-        return !lookingUp.isEmpty();
+        return !lookingUp.isEmpty() || !expiring.isEmpty();
     }
 }

@@ -233,7 +233,7 @@ public final class Runs {
                 && turns.find(loaded.run.id()) instanceof Place place) {
             // Its branches are at work for it, and may send commands about its subject.
             keep(place.run);
-            place.waitsForBranches = true;
+            order.keepForBranches(place, out);
             dispatcher.lend(place, true, out);
         } else {
             dispatcher.forget(loaded.run.id(), out);

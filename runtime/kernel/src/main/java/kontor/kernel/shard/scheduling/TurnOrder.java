@@ -3,12 +3,16 @@ package kontor.kernel.shard.scheduling;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import kontor.kernel.flow.FlowRow;
 import kontor.kernel.flow.Pass;
+import kontor.kernel.flow.TurnRow;
 import kontor.kernel.message.Cause;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.kernel.shard.core.ShardContext;
 import kontor.kernel.shard.gates.PassTable;
@@ -55,7 +59,8 @@ public final class TurnOrder {
         return context.model().rule(rule) instanceof RuleModel known && known.sharesTurns() ? known : null;
     }
 
-    private @Nullable Mailbox mailboxOf(String rule, String subject) {
+    @Nullable
+    Mailbox mailboxOf(String rule, String subject) {
         return sharing(rule) instanceof RuleModel known ? new Mailbox(known.business(), subject) : null;
     }
 
@@ -172,9 +177,11 @@ public final class TurnOrder {
                 && !passes.controls(stored, context.model().ruleOf(stored))) {
             return goesAhead(stored) ? null : stored.startedAt();
         }
-        var woken = mailboxOf(stored.rule(), stored.subject()) instanceof Mailbox mailbox
-                ? events.wokenAt(stored.id(), mailbox)
-                : null;
+        var mailbox = mailboxOf(stored.rule(), stored.subject());
+        if (mailbox != null && turns.find(stored.id()) == null && events.inheritsTurn(stored.id(), mailbox)) {
+            return null;
+        }
+        var woken = mailbox == null ? null : events.wokenAt(stored.id(), mailbox);
         var since = stored.state() == RunState.RUNNING ? stored.wakeAt() : Objects.requireNonNullElse(woken, now);
         return (!table.has(stored.id()) || sharesTurns(stored)) && isBehindAnother(stored) ? since : null;
     }
@@ -214,11 +221,50 @@ public final class TurnOrder {
         return !one.isRetry && !one.accepted.isBefore(retry.accepted);
     }
 
+    /** Notes that a run keeps its turn while its branches are at work. No recovery lists such a run, so it gets a row. */
+    void keepForBranches(Place place, Out out) {
+        place.waitsForBranches = true;
+        var row = new TurnRow.Parent(
+                place.run, place.lane.rule.name, place.lane.subject, place.accepted, place.claim.message());
+        out.event(new ShardEvent.FlowMoved(row.name(), row));
+    }
+
+    /** Notes that a run has continued, or gives up its turn. */
+    void endBranches(Place place, Out out) {
+        if (place.waitsForBranches) {
+            place.waitsForBranches = false;
+            out.event(new ShardEvent.FlowMoved(TurnRow.Parent.nameOf(place.run), null));
+        }
+    }
+
+    /** Restores, after a crash, the turns that runs have kept for their branches. */
+    public void restoreParents(List<FlowRow> rows, Out out) {
+        for (var row : rows) {
+            if (row instanceof TurnRow.Parent parent && sharing(parent.rule()) instanceof RuleModel rule) {
+                var place = turns.join(
+                        parent.run(),
+                        context.model().firstNameOf(parent.rule()),
+                        parent.subject(),
+                        parent.startedAt(),
+                        new Mailbox(rule.business(), parent.subject()),
+                        new Claim(parent.message(), false, rule.options().inOrder() ? rule.name() : null));
+                place.lane.order.grant(place);
+                place.waitsForBranches = true;
+                place.lends = true;
+                place.isPastGates = true;
+            } else if (row instanceof TurnRow.Parent) {
+                out.event(new ShardEvent.FlowMoved(row.name(), null));
+                out.boundary();
+            }
+        }
+    }
+
     /** Restores, after a crash, the shared turns of the runs that wait at gates. They had these before all runs that are restored later. */
     public void restoreAtGates(Instant now) {
         for (var pass : table.all()) {
             if ((pass.status() == Pass.Status.QUEUED || pass.status() == Pass.Status.ADMITTED)
                     && keepsTurnAtGate(pass.rule())
+                    && turns.find(pass.run()) == null
                     && !pass.route().isEmpty()
                     && pass.route().getFirst().gate().isTurn()) {
                 join(pass.run(), pass.rule(), pass.route().getFirst().gate().key(), now, Claim.PLAIN, null).lends =

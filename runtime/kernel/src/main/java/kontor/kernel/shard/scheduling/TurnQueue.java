@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +64,15 @@ final class TurnQueue<M extends TurnQueue.Member> {
     /** Returns the runs that wait, in their order. */
     Stream<M> waiting() {
         return waiting.stream();
+    }
+
+    /** Returns the last run that passes a test, or null. */
+    @Nullable
+    M last(Predicate<M> test) {
+        return Stream.concat(waiting.reversed().stream(), holders.reversed().stream())
+                .filter(test)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Adds a run at the end. It may get the turn at once, but no other run does. */
