@@ -200,7 +200,7 @@ class RaceWarningsTest {
                         "KON-1753 afterEffect",
                         "KON-1753 fromMessage",
                         "KON-1753 loop",
-                        "KON-1753 otherCondition",
+                        "KON-1752 otherCondition",
                         "KON-1756 sleeping",
                         "KON-1182 closing",
                         "KON-1754 retried",
@@ -214,11 +214,7 @@ class RaceWarningsTest {
     void editionTwoIsOnlyWarnedOfWhatItCannotMend() {
         assertThat(warnings(books(true)))
                 .containsExactlyInAnyOrder(
-                        "KON-1753 afterEffect",
-                        "KON-1753 fromMessage",
-                        "KON-1753 loop",
-                        "KON-1753 otherCondition",
-                        "KON-1184 counting");
+                        "KON-1753 afterEffect", "KON-1753 fromMessage", "KON-1753 loop", "KON-1184 counting");
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.model.DataUse;
+import kontor.kernel.model.DerivedFields;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleAnalysis;
@@ -46,6 +47,7 @@ final class DataScan implements RuleAnalysis {
     private final Map<Map.Entry<Object, SecretParts.Part>, SecretUse> secretUses = new ConcurrentHashMap<>();
 
     private final Map<String, Optional<String>> templates = new ConcurrentHashMap<>();
+    private final Map<String, DerivedFields> derived = new ConcurrentHashMap<>();
     private final Map<String, Boolean> readsTime = new ConcurrentHashMap<>();
     private final Map<String, Boolean> undoesInBranch = new ConcurrentHashMap<>();
     private final Set<String> records = new HashSet<>();
@@ -82,6 +84,15 @@ final class DataScan implements RuleAnalysis {
     @Override
     public DataUse dataOf(String rule) {
         return data.computeIfAbsent(rule, this::readData);
+    }
+
+    @Override
+    public DerivedFields derivedBy(String rule) {
+        return derived.computeIfAbsent(rule, this::readDerived);
+    }
+
+    private synchronized DerivedFields readDerived(String rule) {
+        return DerivationScan.of(methods(rule), wires);
     }
 
     @Override

@@ -74,8 +74,12 @@ record EditionAdvice(Model model, List<RuleModel> rules, RuleFacts facts) {
                 .findFirst()
                 .map(set -> new Caveat(
                         Code.SET_AFTER_EFFECT + " rule " + rule.name() + " sets " + set.getKey() + " (" + set.getValue()
-                                + ") after it has taken that field from a message or a result, or with a condition only on other fields. This overwrites"
-                                + " what others have written meanwhile, in every edition. Use db.modify(...), plus(...) or minus(...)",
+                                + ") after it has taken that field from a message or a result. If others have changed it meanwhile, "
+                                + (rule.has(Guarantee.NO_LOST_UPDATES)
+                                        ? "the write is refused (" + Code.LOST_UPDATE
+                                                + "), or overwrites their change if a verb has carried the value"
+                                        : "their change is lost")
+                                + ". Use db.modify(...), plus(...) or minus(...)",
                         null));
     }
 

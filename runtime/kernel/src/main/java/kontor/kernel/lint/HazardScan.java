@@ -12,7 +12,6 @@ import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.LoadInstruction;
 import java.lang.classfile.instruction.LookupSwitchInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
-import java.lang.classfile.instruction.SwitchCase;
 import java.lang.classfile.instruction.TableSwitchInstruction;
 import java.lang.classfile.instruction.ThrowInstruction;
 import java.util.ArrayDeque;
@@ -27,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
-import java.util.stream.Stream;
 import kontor.kernel.lint.Hazards.Kind;
 import kontor.sdk.words.Field;
 import org.jspecify.annotations.Nullable;
@@ -39,10 +37,6 @@ import org.jspecify.annotations.Nullable;
 final class HazardScan {
     /** Helpers that call each other could otherwise be followed exponentially often. */
     private static final int MAX_METHODS = 2_000;
-
-    private static final Set<String> READS = Set.of("get", "find", "versioned", "list", "first", "search");
-    private static final Set<String> WRITES =
-            Set.of("create", "tryCreate", "update", "tryUpdate", "upsert", "modify", "delete", "forget");
 
     private final ReachableCode code;
     private final Wires wires;
@@ -117,20 +111,7 @@ final class HazardScan {
         }
 
         void run() {
-            var elements = body.elementList();
-            var passed = new HashMap<Label, Integer>();
-            var looped = new HashSet<Label>();
-            for (int i = 0; i < elements.size(); i++) {
-                take(elements.get(i));
-                if (elements.get(i) instanceof LabelTarget target) {
-                    passed.put(target.label(), i);
-                } else if (elements.get(i) instanceof BranchInstruction jump
-                        && passed.get(jump.target()) instanceof Integer start
-                        && start < i
-                        && looped.add(jump.target())) {
-                    i = start - 1;
-                }
-            }
+            ForwardWalk.over(body, this::take);
             course = atEnd;
             // A method reference may take another of them.
             while (!lambdas.isEmpty()) {
@@ -149,8 +130,10 @@ final class HazardScan {
                 case LabelTarget target -> arrive(target.label());
                 case BranchInstruction jump ->
                     jump(List.of(jump.target()), !jump.opcode().name().startsWith("GOTO"));
-                case TableSwitchInstruction table -> jump(table.defaultTarget(), table.cases());
-                case LookupSwitchInstruction table -> jump(table.defaultTarget(), table.cases());
+                case TableSwitchInstruction table ->
+                    jump(ForwardWalk.targets(table.defaultTarget(), table.cases()), false);
+                case LookupSwitchInstruction table ->
+                    jump(ForwardWalk.targets(table.defaultTarget(), table.cases()), false);
                 case ReturnInstruction _ -> {
                     atEnd.join(course);
                     isReached = false;
@@ -172,13 +155,6 @@ final class HazardScan {
                     // Uses no word.
                 }
             }
-        }
-
-        private void jump(Label otherwise, List<SwitchCase> cases) {
-            jump(
-                    Stream.concat(Stream.of(otherwise), cases.stream().map(SwitchCase::target))
-                            .toList(),
-                    false);
         }
 
         private void jump(List<Label> targets, boolean mayGoOn) {
@@ -349,9 +325,9 @@ final class HazardScan {
                 return;
             }
             var noun = call.descriptor().startsWith("(Lkontor/sdk/words/Noun;") ? pop(String.class) : null;
-            if (noun != null && READS.contains(call.name())) {
+            if (noun != null && SdkCalls.READS.contains(call.name())) {
                 course.read(noun, place());
-            } else if (WRITES.contains(call.name())) {
+            } else if (SdkCalls.WRITES.contains(call.name())) {
                 if (noun != null) {
                     write(
                             noun,
@@ -408,18 +384,15 @@ final class HazardScan {
         private void write(String noun, Map<String, Boolean> fields, Guard guard, String place) {
             fields.forEach((field, isConstant) -> {
                 found.sets().putIfAbsent(field, place);
-                if (guard == Guard.NONE) {
+                boolean isTested = tested.contains(field) || tested.contains(noun + ".version");
+                boolean isPlain = guard == Guard.NONE || (guard == Guard.CONDITION && !isTested && !isConstant);
+                if (isPlain) {
                     overwrite(noun, field, place);
                 }
                 if (guard == Guard.NONE && course.mayFail && !isConstant) {
                     found.lateSets().putIfAbsent(field, place);
                 }
-                boolean isUnchecked = switch (guard) {
-                    case NONE -> !course.reads.containsKey(noun);
-                    case CONDITION -> !tested.contains(field) && !tested.contains(noun + ".version");
-                    case TRANSACTION -> false;
-                };
-                if (isUnchecked && !isConstant && course.used.contains(field)) {
+                if (isPlain && !course.reads.containsKey(noun) && !isConstant && course.used.contains(field)) {
                     found.unchecked().putIfAbsent(field, place);
                 }
             });

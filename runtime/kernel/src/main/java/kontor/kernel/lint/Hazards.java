@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The places in the code of one rule whose result depends on a guarantee of edition 2. Fields are named like {@code Debtor.owed}.
  *
  * @param overwrites the writes of a field that was read before, by field
- * @param unchecked the first write of a computed value whose earlier value no edition compares: it is from a message or a branch, or the write has a
- *     condition on other fields
+ * @param unchecked the first write of a value that is computed from a message or a result, by field
  * @param lateSets the first write of a computed value after a call that may fail, by field
  * @param sets the first write of each field
  * @param places the first place of each other kind

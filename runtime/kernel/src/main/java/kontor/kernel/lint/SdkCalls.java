@@ -8,6 +8,12 @@ final class SdkCalls {
     static final String DB = "kontor/sdk/Db";
     static final String TRANSACTION = DB + "$Transaction";
 
+    /** The methods of {@code db} that return entities, and those that change them. */
+    static final Set<String> READS = Set.of("get", "find", "versioned", "list", "first", "search");
+
+    static final Set<String> WRITES =
+            Set.of("create", "tryCreate", "update", "tryUpdate", "upsert", "modify", "delete", "forget");
+
     private static final Set<String> WAITS = Set.of(
             "kontor/sdk/Do.sleep",
             "kontor/sdk/Do.sleepUntil",

@@ -16,6 +16,10 @@ public interface RuleAnalysis {
         return DataUse.NONE;
     }
 
+    default DerivedFields derivedBy(String rule) {
+        return DerivedFields.NONE;
+    }
+
     /** What a rule does with a secret outside the bodies of its steps. Each may include those before it. */
     enum SecretUse {
         NONE,

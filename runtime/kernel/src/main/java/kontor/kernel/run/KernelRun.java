@@ -122,12 +122,13 @@ public final class KernelRun implements Run {
         this.rule = rule;
         this.host = host;
         this.steps = new Steps(ticket, rule, code, host, trial);
-        this.waits = new WaitSteps(ticket, host, steps);
+
         this.messages = new MessageSteps(ticket, rule, host, steps);
         var reserved = new ReservedReads(ticket, host, steps);
         steps.beforeEachRead(reserved::beforeRead);
         this.entities = new EntitySteps(ticket, rule, host, steps, reserved);
         this.writes = new CheckedWrites(ticket, rule, host, steps, entities, reserved);
+        this.waits = new WaitSteps(ticket, host, steps, writes);
         this.models = new ModelSteps(host, steps);
         this.queries = new QuerySteps(host, steps);
         this.own = new OwnSteps(rule, host, steps);
@@ -213,6 +214,7 @@ public final class KernelRun implements Run {
         }
         var message = steps.code().translate(steps.message());
         steps.data().payload(message.type(), message.data());
+        writes.received(message.type(), message.data());
         return new FileSteps(host, steps).withWholeBody(message);
     }
 
@@ -424,7 +426,7 @@ public final class KernelRun implements Run {
     }
 
     private BranchSteps branches() {
-        return new BranchSteps(rule.answers(), host, steps);
+        return new BranchSteps(rule.answers(), host, steps, writes);
     }
 
     // --- entities
@@ -521,6 +523,7 @@ public final class KernelRun implements Run {
     @Override
     public <E> List<E> list(Noun<E> noun, Where<E> where, List<Sort<E>> sort, int limit) {
         var rows = entities.list(noun(noun.name()), where, List.copyOf(sort), limit);
+        writes.listed(noun(noun.name()));
         return rows.stream().map(row -> readEntity(row, noun)).toList();
     }
 

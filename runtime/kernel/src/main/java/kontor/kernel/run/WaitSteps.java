@@ -27,6 +27,7 @@ import kontor.kernel.run.replay.SeenMessages;
 import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.replay.StoreRefusal;
 import kontor.kernel.run.replay.Values;
+import kontor.kernel.run.step.CheckedWrites;
 import kontor.kernel.text.TimeText;
 import kontor.kernel.where.WaitQueries;
 import kontor.kernel.where.Wanted;
@@ -49,11 +50,13 @@ public final class WaitSteps {
     private final Ticket ticket;
     private final RunHost host;
     private final Steps steps;
+    private final CheckedWrites writes;
 
     /** The matches that keeping filters have seen, in order, by the type and conditions of their waits. */
     private final Map<List<Object>, Map<String, JsonNode>> kept = new HashMap<>();
 
-    WaitSteps(Ticket ticket, RunHost host, Steps steps) {
+    WaitSteps(Ticket ticket, RunHost host, Steps steps, CheckedWrites writes) {
+        this.writes = writes;
         this.ticket = ticket;
         this.host = host;
         this.steps = steps;
@@ -81,6 +84,7 @@ public final class WaitSteps {
             var own = verb == null ? data : Translation.value(verb.shape(), data);
             if (verb != null) {
                 steps.data().received(verb.shape(), own);
+                writes.received(verb.name(), own);
             }
             return isRow ? Values.row(own, event.payload()) : Values.of(own, event.payload());
         };

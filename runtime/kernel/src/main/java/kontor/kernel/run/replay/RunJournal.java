@@ -420,6 +420,11 @@ public final class RunJournal {
         return step > effectBeforeCurrent;
     }
 
+    /** The same before the next step has begun. */
+    public boolean isFollowedOnlyByReads(int step) {
+        return step > lastEffect;
+    }
+
     /**
      * Discards the reads that have led to the current step, and lets the run begin another attempt. Never returns.
      *

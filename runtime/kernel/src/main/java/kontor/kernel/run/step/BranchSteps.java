@@ -36,9 +36,11 @@ public final class BranchSteps {
     private final boolean answers;
     private final RunHost host;
     private final Steps steps;
+    private final CheckedWrites writes;
     private final RunJournal journal;
 
-    public BranchSteps(boolean answers, RunHost host, Steps steps) {
+    public BranchSteps(boolean answers, RunHost host, Steps steps, CheckedWrites writes) {
+        this.writes = writes;
         this.answers = answers;
         this.host = host;
         this.steps = steps;
@@ -75,6 +77,7 @@ public final class BranchSteps {
             return null;
         }
         steps.seen().takeFrom(result, name -> steps.code().verb(name) instanceof VerbModel verb ? verb.name() : name);
+        writes.takeFrom(result);
         var value = result.path(Branches.VALUE);
         steps.arguments().see(type);
         if (result.has(SecretResults.MARK) || SecretParts.occurIn(type)) {
@@ -203,6 +206,7 @@ public final class BranchSteps {
             if (!host.hasNodeWithoutEditions()) {
                 steps.seen().addTo(result);
             }
+            writes.addTo(result);
             return steps.withDecider(steps.personal().withQuotations(result));
         });
     }

@@ -3,6 +3,7 @@ package kontor.kernel.run.step;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -14,6 +15,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.VerbModel;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Ticket;
@@ -31,7 +33,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The writes of {@code db}, each checked against what the run has read. docs/internals/transactions.md describes how. */
 public final class CheckedWrites {
+    private static final Set<String> NOT_MET = Code.ids(Code.CONDITION_NOT_MET, Code.NO_ENTITY, Code.ENTITY_DELETED);
+
     private final Steps steps;
+    private final EarlierValues earlier;
     private final EntitySteps entities;
     private final ReservedReads reserved;
     private final ReadValues reads;
@@ -43,7 +48,8 @@ public final class CheckedWrites {
         this.steps = steps;
         this.entities = entities;
         this.reserved = reserved;
-        this.reads = new ReadValues(rule, steps);
+        this.earlier = new EarlierValues(rule, steps);
+        this.reads = new ReadValues(rule, steps, earlier);
         this.conflicts = new Conflicts(host, steps, reads, reserved);
         this.transactions = () -> new TransactionSteps(ticket, host, steps, entities, reads, reserved, conflicts);
     }
@@ -65,6 +71,34 @@ public final class CheckedWrites {
         }
     }
 
+    /** Notes that the current step has listed entities. */
+    public void listed(NounModel noun) {
+        if (steps.has(Guarantee.NO_LOST_UPDATES)) {
+            reads.listed(noun);
+        }
+    }
+
+    /** Notes a message, in the names of the running code. Only one that a write has caused shows an entity as it was stored. */
+    public void received(String type, JsonNode data) {
+        if (steps.has(Guarantee.NO_LOST_UPDATES)
+                && steps.code().verb(type) instanceof VerbModel verb
+                && !verb.external()
+                && !type.endsWith(".deleted")
+                && steps.code().noun(verb.shape().type()) instanceof NounModel noun) {
+            earlier.given(new EntityKey(noun, data.path("id").asText()), data);
+        }
+    }
+
+    /** Adds to the result of a branch the values that its parent may write back. */
+    void addTo(ObjectNode result) {
+        earlier.addTo(result);
+    }
+
+    /** Notes the result of a branch that the run uses. */
+    void takeFrom(JsonNode result) {
+        earlier.takeFrom(result);
+    }
+
     // --- writes
 
     public JsonNode create(NounModel noun, JsonNode entity) {
@@ -76,6 +110,7 @@ public final class CheckedWrites {
         var state = entities.state(noun, entity);
         var key = keyOf(noun, state);
         var command = new EntityCommand.Put(state);
+        reads.beforeUpsert(key, command, reserved.holds(key));
         return write(StepKind.UPSERT, key, state, command, reads.of(key, command));
     }
 
@@ -87,6 +122,9 @@ public final class CheckedWrites {
         var key = new EntityKey(noun, id);
         var request = EntitySteps.json(changes);
         var command = new EntityCommand.Update(FieldChange.in(request), create);
+        if (create) {
+            reads.beforeUpsert(key, command, reserved.holds(key));
+        }
         return write(create ? StepKind.UPSERT : StepKind.UPDATE, key, request, command, reads.of(key, command));
     }
 
@@ -100,11 +138,17 @@ public final class CheckedWrites {
     public JsonNode tryUpdate(NounModel noun, String id, Where<?> where, List<? extends Change<?>> changes) {
         var condition = Filters.json(Filters.of(noun, where));
         var changed = EntitySteps.json(changes);
-        var after = entities.tryUpdate(noun, id, condition, changed);
-        if (!after.isNull()) {
-            reads.written(new EntityKey(noun, id), new EntityCommand.Update(FieldChange.in(changed), false), after);
-        }
-        return after;
+        var key = new EntityKey(noun, id);
+        var update = new EntityCommand.Update(FieldChange.in(changed), false);
+        var request = Json.object().<ObjectNode>set("where", condition).set("changes", changed);
+        Supplier<EntityCommand> command = () -> {
+            entities.awaitUpgrade("db.tryUpdate");
+            return new EntityCommand.Sequence(List.of(entities.require(noun, condition), update));
+        };
+        var outcome = outcomeOf(StepKind.TRY_UPDATE, key, request, command, reads.of(key, update, List.of(condition)));
+        return outcome instanceof Outcome.Refused refused && NOT_MET.contains(refused.code())
+                ? Json.of(null)
+                : written(key, update, outcome);
     }
 
     public Db.Committed atomically(Consumer<TransactionWrites> body) {
@@ -147,18 +191,30 @@ public final class CheckedWrites {
 
     private JsonNode write(
             StepKind kind, EntityKey entity, JsonNode request, EntityCommand command, @Nullable Expect expected) {
-        var outcome = expected != null && reserved.holds(entity)
-                ? transactions.get().commitAlone(kind, entity, request, command, expected)
-                : steps.effect(kind, entity.target(), request, (step, hash) -> {
-                    var answer = entities.write(entity, conflicts.guarded(entity, expected, command), step, hash);
-                    return expected != null
-                                    && answer instanceof Outcome.Refused refused
-                                    && Code.LOST_UPDATE.is(refused.code())
-                            ? conflicts.resolve(entity, expected, refused.detail(), List.of(entity))
-                            : answer;
-                });
+        return written(entity, command, outcomeOf(kind, entity, request, () -> command, expected));
+    }
+
+    private JsonNode written(EntityKey entity, EntityCommand command, Outcome outcome) {
         var after = Values.done(outcome);
         reads.written(entity, command, after);
         return after;
+    }
+
+    /** The command is only made if the step is not replayed. */
+    private Outcome outcomeOf(
+            StepKind kind,
+            EntityKey entity,
+            JsonNode request,
+            Supplier<EntityCommand> command,
+            @Nullable Expect expected) {
+        if (reserved.holds(entity)) {
+            return transactions.get().commitAlone(kind, entity, request, command, expected);
+        }
+        return steps.effect(kind, entity.target(), request, (step, hash) -> {
+            var answer = entities.write(entity, conflicts.guarded(entity, expected, command.get()), step, hash);
+            return expected != null && answer instanceof Outcome.Refused refused && Code.LOST_UPDATE.is(refused.code())
+                    ? conflicts.resolve(entity, expected, refused.detail(), List.of(entity))
+                    : answer;
+        });
     }
 }

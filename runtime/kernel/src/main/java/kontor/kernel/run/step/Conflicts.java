@@ -1,5 +1,6 @@
 package kontor.kernel.run.step;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -41,10 +42,15 @@ final class Conflicts {
             return command;
         }
         reserved.awaitUpgrade();
-        var check = new Expect(expected.values(), reserved.versionAt(entity, reads.stepOf(entity)));
+        var check = new Expect(expected.values(), reserved.versionAt(entity, reads.stepOf(entity, expected)));
         var outdated = reserved.holds(entity) ? null : reads.outdated(entity, expected);
-        return new EntityCommand.Sequence(
-                outdated == null ? List.of(check, command) : List.of(check, outdated, command));
+        // A condition that is not met is the answer that the author expects.
+        var parts = new ArrayList<>(command instanceof EntityCommand.Sequence(var all) ? all : List.of(command));
+        int conditions = (int) parts.stream()
+                .takeWhile(part -> part instanceof EntityCommand.Require(var where) && !where.isEmpty())
+                .count();
+        parts.addAll(conditions, outdated == null ? List.of(check) : List.of(check, outdated));
+        return new EntityCommand.Sequence(parts);
     }
 
     /**
@@ -53,15 +59,19 @@ final class Conflicts {
      * @param all the entities of the write
      */
     Refused resolve(EntityKey entity, Expect expected, String detail, Collection<EntityKey> all) {
-        int read = reads.stepOf(entity);
+        int read = reads.stepOf(entity, expected);
         if (steps.journal().hasOnlyReadSince(read)) {
             throw reserved.readAgain(all);
         }
         return new Refused(
                 Code.LOST_UPDATE,
-                detail + " in step " + read + otherWriter(entity, expected)
-                        + ". The run has had an effect or has waited since, so it cannot compute again, and has not overwritten that change."
-                        + " Read the entity again before the write, or use db.modify(...), or db.tryUpdate(...) with a condition on that field."
+                detail + (read == EarlierValues.GIVEN ? " in a message or a branch" : " in step " + read)
+                        + otherWriter(entity, expected)
+                        + (read == EarlierValues.GIVEN
+                                ? ". The run was given that value"
+                                : ". The run has had an effect or has waited since")
+                        + ", so it cannot compute again, and has not overwritten that change."
+                        + " Compute from a new read of the entity just before the write, or use db.modify(...), or db.tryUpdate(...) with a condition on that field."
                         + " A retry of this run would use the same outdated value");
     }
 

@@ -1,5 +1,6 @@
 package kontor.kernel.run.step;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,10 +51,12 @@ final class EntityParts {
                 .toList());
     }
 
-    /** Whether the author's condition decides about its changes. */
-    boolean isConditional() {
+    /** Returns the author's conditions. */
+    List<JsonNode> conditions() {
         return parts.stream()
-                .anyMatch(part -> part.kind() == Kind.REQUIRE && !part.value().isEmpty());
+                .filter(part -> part.kind() == Kind.REQUIRE && !part.value().isEmpty())
+                .map(TransactionPart::value)
+                .toList();
     }
 
     List<TransactionPart> parts() {

@@ -6,12 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import kontor.kernel.Limits;
 import kontor.kernel.entity.CommandTranslation;
 import kontor.kernel.entity.EntityCommand;
-import kontor.kernel.entity.EntityCommand.FieldChange;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.Outcome;
@@ -45,8 +43,6 @@ import kontor.sdk.words.Where;
 public final class EntitySteps {
     /** A size in bytes above the limit of a step's answer. At this size no more rows are read, and the answer is refused. */
     private static final long OVER_LIMIT = Limits.VALUE + 1L;
-
-    private static final Set<String> NOT_MET = Code.ids(Code.CONDITION_NOT_MET, Code.NO_ENTITY, Code.ENTITY_DELETED);
 
     private final Ticket ticket;
     private final RuleModel rule;
@@ -95,20 +91,6 @@ public final class EntitySteps {
                     .set("value", Json.of(change.value()));
         }
         return list;
-    }
-
-    /** Returns the entity after the changes, or JSON null if it does not exist or does not meet the condition. */
-    JsonNode tryUpdate(NounModel noun, String id, JsonNode condition, JsonNode changed) {
-        var request = Json.object().<ObjectNode>set("where", condition).set("changes", changed);
-        var outcome = steps.effect(StepKind.TRY_UPDATE, noun.name() + "/" + id, request, (step, hash) -> {
-            awaitUpgrade("db.tryUpdate");
-            var command = new EntityCommand.Sequence(
-                    List.of(require(noun, condition), new EntityCommand.Update(FieldChange.in(changed), false)));
-            return outcome(ask(noun, id, command, step, hash));
-        });
-        return outcome instanceof Refused(var code, var _, var _) && NOT_MET.contains(code)
-                ? NullNode.getInstance()
-                : Values.done(outcome);
     }
 
     /** Returns a condition in the names of the newest release. Only the running code knows the default of a removed field. */

@@ -3,6 +3,7 @@ package kontor.kernel.run.step;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -26,20 +27,25 @@ final class ReadValues {
     private final RuleModel rule;
     private final Steps steps;
     private final Map<EntityKey, Read> byEntity = new HashMap<>();
+    private final EarlierValues earlier;
+
+    /** The step that has last listed each noun. */
+    private final Map<String, Integer> listed = HashMap.newHashMap(0);
 
     /**
      * A state, which is null if the entity did not exist, and the step that has read it.
      *
      * @param isAsked whether the rule has asked for it; otherwise it is the answer to a write, which has the stored names because few are needed again
-     * @param earlier the other values that reads have seen since the last effect; null if there were no such reads
+     * @param others the other values that reads have seen since the last effect; null if there were no such reads
      */
     private record Read(
             @Nullable ObjectNode state,
             int step,
             boolean isAsked,
-            @Nullable ObjectNode earlier) {}
+            @Nullable ObjectNode others) {}
 
-    ReadValues(RuleModel rule, Steps steps) {
+    ReadValues(RuleModel rule, Steps steps, EarlierValues earlier) {
+        this.earlier = earlier;
         this.rule = rule;
         this.steps = steps;
     }
@@ -47,21 +53,24 @@ final class ReadValues {
     /** Notes the answer to the current step. */
     void read(EntityKey entity, @Nullable ObjectNode state) {
         var last = byEntity.get(entity);
-        var earlier = last != null && last.isAsked() && steps.journal().hasOnlyReadSince(last.step())
+        var others = last != null && last.isAsked() && steps.journal().hasOnlyReadSince(last.step())
                 ? replaced(entity.noun(), last, state)
                 : null;
-        byEntity.put(entity, new Read(state, steps.journal().index(), true, earlier));
+        byEntity.put(entity, new Read(state, steps.journal().index(), true, others));
+        if (state != null) {
+            earlier.read(entity, state);
+        }
     }
 
     private static ObjectNode replaced(NounModel noun, Read last, @Nullable ObjectNode state) {
-        var earlier = Objects.requireNonNullElseGet(last.earlier(), Json::object);
+        var others = Objects.requireNonNullElseGet(last.others(), Json::object);
         for (var field : noun.fields()) {
             var before = valueOf(field.name(), last.state());
             if (!Equivalence.test(before, valueOf(field.name(), state))) {
-                earlier.set(field.name(), before);
+                others.set(field.name(), before);
             }
         }
-        return earlier;
+        return others;
     }
 
     private static JsonNode valueOf(String field, @Nullable ObjectNode state) {
@@ -74,11 +83,11 @@ final class ReadValues {
      */
     @Nullable
     Expect outdated(EntityKey entity, Expect expected) {
-        var read = Objects.requireNonNull(byEntity.get(entity));
-        if (read.earlier() == null || !steps.journal().hasOnlyReadSince(read.step())) {
+        var read = byEntity.get(entity);
+        if (read == null || read.others() == null || !steps.journal().hasOnlyReadSince(read.step())) {
             return null;
         }
-        var values = read.earlier().deepCopy();
+        var values = read.others().deepCopy();
         if (expected.values() instanceof ObjectNode fields) {
             values.retain(fields.propertyStream().map(Map.Entry::getKey).toList());
         }
@@ -87,6 +96,7 @@ final class ReadValues {
 
     /** Notes the run's own write, with which a later one must not conflict. Its answer does not replace a read, whose values the rule may still use. */
     void written(EntityKey entity, EntityCommand command, JsonNode after) {
+        earlier.written(entity, changes(entity.noun(), command).map(FieldChange::field));
         var read = byEntity.isEmpty() ? null : byEntity.remove(entity);
         if (read == null || !read.isAsked()) {
             if (steps.has(Guarantee.NO_LOST_UPDATES) && after instanceof ObjectNode state) {
@@ -99,9 +109,24 @@ final class ReadValues {
         }
     }
 
-    /** Returns the step that has last read an entity. */
-    int stepOf(EntityKey entity) {
-        return Objects.requireNonNull(byEntity.get(entity)).step();
+    /** Notes that the current step has listed entities. */
+    void listed(NounModel noun) {
+        listed.put(noun.name(), steps.journal().index());
+    }
+
+    /** Returns the first step that has read one of the expected values, or {@link EarlierValues#GIVEN}. */
+    int stepOf(EntityKey entity, Expect expected) {
+        var read = byEntity.get(entity);
+        int first = read == null ? EarlierValues.GIVEN : read.step();
+        for (var one : earlier.valuesOf(entity).entrySet()) {
+            if (read != null
+                    && expected.values() instanceof ObjectNode values
+                    && values.has(one.getKey())
+                    && !Equivalence.test(values.get(one.getKey()), valueOf(one.getKey(), stateOf(entity, read)))) {
+                first = Math.min(first, one.getValue().step());
+            }
+        }
+        return first;
     }
 
     /** Returns the expectation that an entity which was read is unchanged in all its fields. */
@@ -109,32 +134,106 @@ final class ReadValues {
         return new Expect(Objects.requireNonNull(byEntity.get(entity)).state(), 0);
     }
 
+    /** The same for an entity that a command changes. */
+    Expect whole(EntityKey entity, EntityCommand command) {
+        return Objects.requireNonNull(withEarlier(entity, setBy(entity, command).toList(), whole(entity)));
+    }
+
     /** Returns the expectation that keeps a command from losing an update; null if it needs none. */
     @Nullable
     Expect of(EntityKey entity, EntityCommand command) {
-        var read = byEntity.isEmpty() || !steps.has(Guarantee.NO_LOST_UPDATES) ? null : byEntity.get(entity);
-        if (read == null || (read.state() == null && isDeletion(command))) {
+        if (!steps.has(Guarantee.NO_LOST_UPDATES)) {
             return null;
         }
-        var fields = changes(entity.noun(), command)
-                .filter(change -> change.kind() == Change.Kind.SET || change.kind() == Change.Kind.CLEAR)
-                .map(FieldChange::field)
-                .filter(
-                        read.isAsked() && !isDeletion(command)
-                                ? isReadByCode(entity.noun())
-                                : field -> isAccessed(entity.noun(), field))
+        var read = byEntity.isEmpty() ? null : byEntity.get(entity);
+        if (read == null && earlier.valuesOf(entity).isEmpty()) {
+            return null;
+        }
+        boolean isDeletion = isDeletion(command);
+        if (isDeletion && (read == null || read.state() == null)) {
+            return null;
+        }
+        Predicate<String> isRead = read != null && read.isAsked() && !isDeletion
+                ? isReadByCode(entity.noun())
+                : field -> isAccessed(entity.noun(), field);
+        var fields = setBy(entity, command).toList();
+        return withEarlier(
+                entity,
+                isDeletion ? List.of() : fields,
+                lastRead(entity, fields.stream().filter(isRead).toList()));
+    }
+
+    /** The same for a command under conditions, which protect the fields that they name. Of the others, it expects those that are computed from themselves. */
+    @Nullable
+    Expect of(EntityKey entity, EntityCommand command, List<JsonNode> conditions) {
+        if (!steps.has(Guarantee.NO_LOST_UPDATES)) {
+            return null;
+        }
+        Predicate<String> isTested = field -> conditions.stream().anyMatch(where -> where.findValue(field) != null);
+        var fields = setBy(entity, command)
+                .filter(field -> isDerived(entity.noun(), field) && !isTested.test(field) && !isTested.test("version"))
                 .toList();
-        if (fields.isEmpty()) {
+        return withEarlier(entity, fields, lastRead(entity, fields));
+    }
+
+    /**
+     * Takes a list that has lacked an entity for a read of its absence, if an upsert computes a field from itself. The entity may only have failed
+     * to match, so this is done once, and only while the run can read again.
+     *
+     * @param isReserved whether the entity exists, and this attempt has reserved it
+     */
+    void beforeUpsert(EntityKey entity, EntityCommand command, boolean isReserved) {
+        if (!listed.isEmpty()
+                && !isReserved
+                && listed.get(entity.noun().name()) instanceof Integer step
+                && steps.journal().isFollowedOnlyByReads(step)
+                && setBy(entity, command).anyMatch(field -> isDerived(entity.noun(), field))) {
+            byEntity.putIfAbsent(entity, new Read(null, step, true, null));
+        }
+    }
+
+    private boolean isDerived(NounModel noun, String field) {
+        return steps.code().analysis().derivedBy(rule.name()).all().contains(noun.name() + "." + field);
+    }
+
+    private static Stream<String> setBy(EntityKey entity, EntityCommand command) {
+        return changes(entity.noun(), command)
+                .filter(change -> change.kind() == Change.Kind.SET || change.kind() == Change.Kind.CLEAR)
+                .map(FieldChange::field);
+    }
+
+    private @Nullable Expect lastRead(EntityKey entity, List<String> fields) {
+        var read = byEntity.get(entity);
+        if (read == null || fields.isEmpty()) {
             return null;
         }
-        var state = read.isAsked() || read.state() == null
-                ? read.state()
-                : Translation.value(entity.noun().shape(), read.state());
         return new Expect(
-                state instanceof ObjectNode known
+                stateOf(entity, read) instanceof ObjectNode known
                         ? Json.object().<ObjectNode>setAll(known).retain(fields)
                         : null,
                 0);
+    }
+
+    private static @Nullable ObjectNode stateOf(EntityKey entity, Read read) {
+        return read.isAsked() || read.state() == null
+                ? read.state()
+                : (ObjectNode) Translation.value(entity.noun().shape(), read.state());
+    }
+
+    private @Nullable Expect withEarlier(EntityKey entity, List<String> fields, @Nullable Expect last) {
+        var known = earlier.valuesOf(entity);
+        if (fields.stream().noneMatch(known::containsKey)) {
+            return last;
+        }
+        var values = Json.object();
+        if (last != null && last.values() instanceof ObjectNode read) {
+            values.setAll(read);
+        }
+        fields.stream()
+                .filter(known::containsKey)
+                .forEach(field -> values.set(
+                        field, Objects.requireNonNull(known.get(field)).json()));
+        return new Expect(values, 0);
     }
 
     // A field that the rule's class files do not even name is written by code that they do not show, such as that of a

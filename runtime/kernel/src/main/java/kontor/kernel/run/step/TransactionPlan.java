@@ -82,9 +82,11 @@ final class TransactionPlan implements TransactionWrites {
     /** Returns what the run expects of one of its entities; null if it expects nothing. */
     EntityCommand.@Nullable Expect expectationOf(EntityParts one) {
         if (read.containsKey(one.key())) {
-            return reads.whole(one.key());
+            return reads.whole(one.key(), one.changes());
         }
-        return one.isConditional() ? null : reads.of(one.key(), one.changes());
+        return one.conditions().isEmpty()
+                ? reads.of(one.key(), one.changes())
+                : reads.of(one.key(), one.changes(), one.conditions());
     }
 
     /** The read is a step of its own, which precedes that of the transaction. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.kernel.entity.CommittedEntity;
@@ -96,6 +97,11 @@ final class TransactionSteps {
     /** Takes the step, once. */
     Db.Committed atomically(Consumer<TransactionWrites> body) {
         var plan = collect(body);
+        for (var one : plan.entities()) {
+            if (one.parts().stream().anyMatch(part -> part.kind() == Kind.UPSERT)) {
+                reads.beforeUpsert(one.key(), one.changes(), reserved.holds(one.key()));
+            }
+        }
         Steps.Action action =
                 (step, hash) -> prepare(plan, new StepKey(ticket.run().id(), step, hash));
         var outcome = reserved.isOpen()
@@ -142,11 +148,15 @@ final class TransactionSteps {
 
     /** Takes the step of a single write, in the transaction that has reserved its entity. */
     Outcome commitAlone(
-            StepKind kind, EntityKey entity, JsonNode request, EntityCommand command, EntityCommand.Expect expected) {
+            StepKind kind,
+            EntityKey entity,
+            JsonNode request,
+            Supplier<EntityCommand> command,
+            EntityCommand.@Nullable Expect expected) {
         isAlone = true;
         var outcome = steps.commit(kind, entity.target(), request, (step, hash) -> {
             var answer = prepare(List.of(participant(
-                    entity, command, expected, new StepKey(ticket.run().id(), step, hash))));
+                    entity, command.get(), expected, new StepKey(ticket.run().id(), step, hash))));
             return answer instanceof Outcome.Done(var all)
                     ? new Outcome.Done(CommittedEntity.in(all).getFirst().state())
                     : answer;

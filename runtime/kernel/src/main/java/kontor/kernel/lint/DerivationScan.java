@@ -1,0 +1,394 @@
+package kontor.kernel.lint;
+
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Label;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.ArrayLoadInstruction;
+import java.lang.classfile.instruction.ArrayStoreInstruction;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.ConvertInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.LookupSwitchInstruction;
+import java.lang.classfile.instruction.MonitorInstruction;
+import java.lang.classfile.instruction.NewMultiArrayInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.OperatorInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.classfile.instruction.StackInstruction;
+import java.lang.classfile.instruction.StoreInstruction;
+import java.lang.classfile.instruction.TableSwitchInstruction;
+import java.lang.classfile.instruction.ThrowInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kontor.kernel.lint.Origins.Age;
+import kontor.kernel.lint.Origins.Data;
+import kontor.kernel.lint.Origins.FieldWord;
+import kontor.kernel.lint.Origins.Lambda;
+import kontor.kernel.lint.Origins.NounWord;
+import kontor.kernel.lint.Origins.Origin;
+import kontor.kernel.model.DerivedFields;
+import kontor.sdk.words.Field;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the {@link DerivedFields} of a rule. It follows values through variables, lambdas and the business's own methods, but not through objects that
+ * are filled after their construction. It knows nouns but not ids, and passes a loop twice.
+ */
+final class DerivationScan {
+    /** Helpers that call each other could otherwise be followed exponentially often. */
+    private static final int MAX_CALLS = 2_000;
+
+    private static final Set<Origin> MESSAGE = Set.of(new Data(null, null, Age.EARLIER));
+
+    private final Map<MethodKey, Method> methods = new HashMap<>();
+    private final Wires wires;
+    private final DerivedFields found = new DerivedFields(new HashSet<>(), new HashSet<>());
+    private final SequencedMap<MethodKey, Walk> entered = new LinkedHashMap<>();
+    private int calls;
+
+    private DerivationScan(List<Method> all, Wires wires) {
+        this.wires = wires;
+        all.forEach(method -> methods.put(method.key(), method));
+    }
+
+    /** Takes the rule's own method first. */
+    static DerivedFields of(List<Method> methods, Wires wires) {
+        var scan = new DerivationScan(methods, wires);
+        methods.stream().limit(1).forEach(rule -> scan.follow(rule, List.of(), MESSAGE));
+        return scan.found;
+    }
+
+    /** Returns the result of a method, given its first arguments and one value for all further ones. */
+    private Set<Origin> follow(Method method, List<Set<Origin>> first, Set<Origin> further) {
+        if (calls++ > MAX_CALLS || entered.containsKey(method.key())) {
+            return Set.of();
+        }
+        var walk = new Walk();
+        var sizes = sizesOf(
+                method.model().methodTypeSymbol(), !method.model().flags().has(AccessFlag.STATIC));
+        for (int i = 0, slot = 0; i < sizes.size(); slot += sizes.get(i++)) {
+            walk.origins.store(slot, i < first.size() ? first.get(i) : further);
+        }
+        entered.put(method.key(), walk);
+        method.model().code().ifPresent(walk::run);
+        entered.remove(method.key());
+        return Origins.union(walk.results);
+    }
+
+    private static List<Integer> sizesOf(MethodTypeDesc type, boolean hasReceiver) {
+        return Stream.concat(
+                        Stream.of(1).filter(_ -> hasReceiver),
+                        type.parameterList().stream().map(DerivationScan::sizeOf))
+                .toList();
+    }
+
+    private static int sizeOf(ClassDesc type) {
+        return TypeKind.from(type).slotSize();
+    }
+
+    private static <T extends Origin> Stream<T> in(Collection<Set<Origin>> values, Class<T> kind) {
+        return values.stream().flatMap(Set::stream).filter(kind::isInstance).map(kind::cast);
+    }
+
+    private static Set<Origin> dataIn(Collection<Set<Origin>> values) {
+        return in(values, Data.class).collect(Collectors.toUnmodifiableSet());
+    }
+
+    // --- calls
+
+    private Set<Origin> call(MethodKey call, List<Set<Origin>> arguments, Set<Origin> further) {
+        var noun = in(arguments, NounWord.class).map(NounWord::noun).findFirst().orElse(null);
+        if (call.owner().equals(SdkCalls.DB) || call.owner().equals(SdkCalls.TRANSACTION)) {
+            return db(call, noun, arguments);
+        }
+        if (call.name().equals("to") && call.owner().startsWith("kontor/sdk/words/")) {
+            in(arguments, FieldWord.class).forEach(word -> written(word.noun(), word.field(), arguments, false));
+            return Set.of();
+        }
+        if (SdkCalls.branches(call)) {
+            var given = aged(arguments);
+            var results = noun == null
+                    ? lambdas(given, dataIn(given))
+                    : lambdas(
+                            given.stream()
+                                    .map(value -> Origins.map(value, superseding(noun)))
+                                    .toList(),
+                            read(noun));
+            return Origins.map(results, data -> new Data(data.noun(), data.field(), Age.EARLIER));
+        }
+        if (SdkCalls.waits(call)) {
+            return Origins.union(List.of(lambdas(aged(arguments), MESSAGE), MESSAGE));
+        }
+        if (SdkCalls.callsOutside(call) || SdkCalls.sends(call)) {
+            return lambdas(aged(arguments), Set.of());
+        }
+        var all = Origins.union(List.of(dataIn(arguments), further));
+        if (call.descriptor().startsWith("()")
+                && fieldOf(call.owner(), call.name(), all) instanceof Set<Origin> value) {
+            return value;
+        }
+        if (methods.get(call) instanceof Method own && !call.name().equals("<init>")) {
+            return follow(own, arguments, further);
+        }
+        var result = Origins.union(List.of(all, lambdas(arguments, all)));
+        return call.owner().equals("java/util/Optional") ? result : withoutMessages(result);
+    }
+
+    /** A part of a message is no stored entity. */
+    private static Set<Origin> withoutMessages(Set<Origin> value) {
+        return value.stream()
+                .filter(origin -> origin instanceof Data data && data.noun() != null)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns the value of a field of an entity; null if the member is no such field. */
+    private @Nullable Set<Origin> fieldOf(String owner, String name, Set<Origin> entity) {
+        var noun = wires.nounOf(owner);
+        if (noun == null || !wires.fieldsOf(noun).contains(name)) {
+            return null;
+        }
+        var ages = in(List.of(entity), Data.class)
+                .filter(data -> holds(data, noun, name))
+                .map(Data::age);
+        return Set.of(new Data(noun, name, ages.max(Comparator.naturalOrder()).orElse(Age.FRESH)));
+    }
+
+    private static boolean holds(Data data, String noun, String field) {
+        return (data.noun() == null || noun.equals(data.noun()))
+                && (data.field() == null || field.equals(data.field()));
+    }
+
+    /** Executes the lambdas among the arguments of a method whose code is unknown. */
+    private Set<Origin> lambdas(List<Set<Origin>> arguments, Set<Origin> given) {
+        var results = new ArrayList<Set<Origin>>();
+        in(arguments, Lambda.class)
+                .toList()
+                .forEach(lambda -> lambda.bodies()
+                        .forEach(body ->
+                                results.add(calls++ > MAX_CALLS ? Set.of() : call(body, lambda.captured(), given))));
+        return Origins.union(results);
+    }
+
+    private Set<Origin> db(MethodKey call, @Nullable String noun, List<Set<Origin>> arguments) {
+        if (call.name().equals("atomically")) {
+            lambdas(arguments, Set.of());
+            aged(arguments);
+        } else if (noun != null && SdkCalls.READS.contains(call.name())) {
+            return read(noun);
+        } else if (noun != null && SdkCalls.WRITES.contains(call.name())) {
+            if (call.name().equals("upsert") && !call.descriptor().contains("/Change;")) {
+                wires.fieldsOf(noun).forEach(field -> written(noun, field, arguments, true));
+            }
+            if (call.owner().equals(SdkCalls.DB)) {
+                aged(arguments);
+            }
+            return Set.of(new Data(noun, null, Age.FRESH));
+        }
+        return Set.of();
+    }
+
+    private void written(String noun, String field, List<Set<Origin>> value, boolean isWhole) {
+        in(value, Data.class)
+                .filter(data -> holds(data, noun, field) && (isWhole || data.field() != null) && !field.equals("id"))
+                .forEach(data -> {
+                    found.all().add(noun + "." + field);
+                    if (data.age() == Age.EARLIER) {
+                        found.fromEarlier().add(noun + "." + field);
+                    }
+                });
+    }
+
+    private Set<Origin> read(String noun) {
+        replaceAll(superseding(noun));
+        return Set.of(new Data(noun, null, Age.FRESH));
+    }
+
+    private static UnaryOperator<Data> superseding(String noun) {
+        return data -> data.age() == Age.BEFORE_EFFECT && noun.equals(data.noun())
+                ? new Data(noun, data.field(), Age.EARLIER)
+                : data;
+    }
+
+    /** Notes an effect or a wait, and returns the arguments of its call as they are afterwards. */
+    private List<Set<Origin>> aged(List<Set<Origin>> arguments) {
+        UnaryOperator<Data> aging =
+                data -> data.age() == Age.FRESH ? new Data(data.noun(), data.field(), Age.BEFORE_EFFECT) : data;
+        replaceAll(aging);
+        return arguments.stream().map(value -> Origins.map(value, aging)).toList();
+    }
+
+    private void replaceAll(UnaryOperator<Data> change) {
+        entered.values().forEach(walk -> walk.origins.replaceAll(change));
+    }
+
+    // --- instructions
+
+    /** The way through one method. */
+    private final class Walk {
+        final List<Set<Origin>> results = new ArrayList<>();
+        Origins origins = new Origins();
+        private final Map<Label, Origins> jumps = new HashMap<>();
+        private boolean isReached = true;
+
+        void run(CodeModel body) {
+            ForwardWalk.over(body, this::take);
+        }
+
+        private void take(CodeElement element) {
+            switch (element) {
+                case LabelTarget target -> arrive(target.label());
+                case LoadInstruction load ->
+                    origins.push(origins.load(load.slot()), load.typeKind().slotSize());
+                case StoreInstruction store ->
+                    origins.store(store.slot(), origins.pop(store.typeKind().slotSize()));
+                case ConstantInstruction load ->
+                    origins.push(Set.of(), load.typeKind().slotSize());
+                case NewObjectInstruction _ -> origins.push(Set.of(), 1);
+                case NewMultiArrayInstruction array -> replace(array.dimensions(), 1);
+                case ArrayLoadInstruction load -> replace(2, load.typeKind().slotSize());
+                case ArrayStoreInstruction store ->
+                    origins.fillTop(origins.pop(2 + store.typeKind().slotSize()));
+                case ConvertInstruction convert ->
+                    replace(convert.fromType().slotSize(), convert.toType().slotSize());
+                case OperatorInstruction operator -> operate(operator);
+                case StackInstruction move -> move(move.opcode());
+                case MonitorInstruction _ -> origins.pop(1);
+                case FieldInstruction field -> access(field);
+                case InvokeInstruction invoke -> invoke(invoke);
+                case InvokeDynamicInstruction dynamic -> create(dynamic);
+                case BranchInstruction jump -> branch(jump);
+                case TableSwitchInstruction table ->
+                    jump(1, ForwardWalk.targets(table.defaultTarget(), table.cases()), false);
+                case LookupSwitchInstruction table ->
+                    jump(1, ForwardWalk.targets(table.defaultTarget(), table.cases()), false);
+                case ReturnInstruction end -> {
+                    results.add(origins.pop(end.typeKind().slotSize()));
+                    isReached = false;
+                }
+                case ThrowInstruction _ -> isReached = false;
+                default -> {
+                    // It leaves the stack as it is, or replaces one word.
+                }
+            }
+        }
+
+        private void replace(int taken, int left) {
+            origins.push(origins.pop(taken), left);
+        }
+
+        private void operate(OperatorInstruction operator) {
+            var name = operator.opcode().name();
+            int size = operator.opcode() == Opcode.ARRAYLENGTH
+                    ? 1
+                    : operator.typeKind().slotSize();
+            if (name.contains("CMP")) {
+                replace(name.startsWith("F") ? 2 : 4, 1);
+            } else if (name.contains("SH")) {
+                replace(size + 1, size);
+            } else if (operator.opcode() != Opcode.ARRAYLENGTH && !name.endsWith("NEG")) {
+                replace(2 * size, size);
+            }
+        }
+
+        private void move(Opcode opcode) {
+            var name = opcode.name();
+            int words = name.startsWith("2", 3) ? 2 : 1;
+            if (opcode == Opcode.SWAP) {
+                origins.swap();
+            } else if (name.startsWith("POP")) {
+                origins.pop(words);
+            } else {
+                origins.duplicate(words, name.contains("_X") ? name.charAt(name.length() - 1) - '0' : 0);
+            }
+        }
+
+        private void access(FieldInstruction field) {
+            int size = sizeOf(field.typeSymbol());
+            switch (field.opcode()) {
+                case PUTSTATIC -> origins.pop(size);
+                case PUTFIELD -> origins.pop(size + 1);
+                default -> origins.push(valueOf(field, origins.pop(field.opcode() == Opcode.GETFIELD ? 1 : 0)), size);
+            }
+        }
+
+        private Set<Origin> valueOf(FieldInstruction load, Set<Origin> owner) {
+            if (wires.noun(load.type().stringValue().replaceAll("^L|;$", "")) instanceof String noun) {
+                return Set.of(new NounWord(noun));
+            }
+            if (wires.word(load) instanceof Field<?, ?> word) {
+                return Set.of(new FieldWord(word.noun().name(), word.name()));
+            }
+            return Objects.requireNonNullElse(
+                    fieldOf(load.owner().asInternalName(), load.name().stringValue(), owner), withoutMessages(owner));
+        }
+
+        private List<Set<Origin>> arguments(MethodTypeDesc type, boolean hasReceiver) {
+            var arguments = new ArrayList<Set<Origin>>();
+            sizesOf(type, hasReceiver).reversed().forEach(size -> arguments.addFirst(origins.pop(size)));
+            return arguments;
+        }
+
+        private void invoke(InvokeInstruction invoke) {
+            var arguments = arguments(invoke.typeSymbol(), invoke.opcode() != Opcode.INVOKESTATIC);
+            var result = call(MethodKey.of(invoke), arguments, Set.of());
+            if (invoke.name().equalsString("<init>")) {
+                origins.fillTop(result);
+            }
+            origins.push(result, sizeOf(invoke.typeSymbol().returnType()));
+        }
+
+        private void create(InvokeDynamicInstruction dynamic) {
+            var captured = arguments(dynamic.typeSymbol(), false);
+            var bodies = MethodKey.handles(dynamic).stream()
+                    .filter(handle -> handle.descriptor().startsWith("("))
+                    .toList();
+            origins.push(
+                    bodies.isEmpty() ? dataIn(captured) : Set.of(new Lambda(bodies, captured)),
+                    sizeOf(dynamic.typeSymbol().returnType()));
+        }
+
+        private void branch(BranchInstruction jump) {
+            var name = jump.opcode().name();
+            boolean isConditional = name.startsWith("IF");
+            jump(name.startsWith("IF_") ? 2 : isConditional ? 1 : 0, List.of(jump.target()), isConditional);
+        }
+
+        private void jump(int words, List<Label> targets, boolean mayGoOn) {
+            origins.pop(words);
+            targets.forEach(
+                    target -> jumps.computeIfAbsent(target, _ -> new Origins()).join(origins));
+            isReached = mayGoOn;
+        }
+
+        private void arrive(Label label) {
+            if (jumps.get(label) instanceof Origins jumped) {
+                origins = new Origins().join(jumped).join(isReached ? origins : jumped);
+            } else if (!isReached) {
+                origins.enterHandler();
+            }
+            isReached = true;
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package kontor.kernel.lint;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Where the values in the variables and on the stack of one method may come from. The stack has an entry for each word. */
+final class Origins {
+    /** An origin, or a word of the vocabulary. */
+    sealed interface Origin {}
+
+    /** How far the read of a value lies back. */
+    enum Age {
+        FRESH,
+        /** The run has had an effect since. */
+        BEFORE_EFFECT,
+        /** The run has read such an entity again after that, or has never read it itself. */
+        EARLIER
+    }
+
+    /**
+     * An entity, or a value that was computed from one of its fields.
+     *
+     * @param noun null for a message, which may be an entity of any noun
+     * @param field null for the whole entity
+     */
+    record Data(@Nullable String noun, @Nullable String field, Age age) implements Origin {}
+
+    record NounWord(String noun) implements Origin {}
+
+    record FieldWord(String noun, String field) implements Origin {}
+
+    record Lambda(List<MethodKey> bodies, List<Set<Origin>> captured) implements Origin {}
+
+    private final List<Set<Origin>> stack = new ArrayList<>();
+    private final Map<Integer, Set<Origin>> variables = new HashMap<>();
+
+    static Set<Origin> union(Collection<Set<Origin>> values) {
+        return values.stream().flatMap(Set::stream).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns a value in which the data, also that of its lambdas, has been replaced. */
+    static Set<Origin> map(Set<Origin> value, UnaryOperator<Data> change) {
+        return value.stream()
+                .map(origin -> switch (origin) {
+                    case Data data -> change.apply(data);
+                    case Lambda(var bodies, var captured) ->
+                        new Lambda(
+                                bodies,
+                                captured.stream().map(one -> map(one, change)).toList());
+                    case NounWord _, FieldWord _ -> origin;
+                })
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    void replaceAll(UnaryOperator<Data> change) {
+        stack.replaceAll(value -> map(value, change));
+        variables.replaceAll((_, value) -> map(value, change));
+    }
+
+    Set<Origin> load(int slot) {
+        return variables.getOrDefault(slot, Set.of());
+    }
+
+    void store(int slot, Set<Origin> value) {
+        variables.put(slot, value);
+    }
+
+    void push(Set<Origin> value, int words) {
+        stack.addAll(Collections.nCopies(words, value));
+    }
+
+    Set<Origin> pop(int words) {
+        var top = top(words);
+        var value = union(top);
+        top.clear();
+        return value;
+    }
+
+    private List<Set<Origin>> top(int words) {
+        return stack.subList(Math.max(0, stack.size() - words), stack.size());
+    }
+
+    /** Copies the top words to below the given number of further ones. */
+    void duplicate(int words, int below) {
+        stack.addAll(Math.max(0, stack.size() - words - below), List.copyOf(top(words)));
+    }
+
+    void swap() {
+        Collections.reverse(top(2));
+    }
+
+    /** Adds to the object or array that was duplicated before it was filled. */
+    void fillTop(Set<Origin> value) {
+        top(1).replaceAll(known -> union(List.of(known, value)));
+    }
+
+    /** Leaves only an exception on the stack. */
+    void enterHandler() {
+        stack.clear();
+        push(Set.of(), 1);
+    }
+
+    /** Adds another way to the same instruction. */
+    Origins join(Origins other) {
+        for (int i = 0; i < other.stack.size(); i++) {
+            if (i < stack.size()) {
+                stack.set(i, union(List.of(stack.get(i), other.stack.get(i))));
+            } else {
+                stack.add(other.stack.get(i));
+            }
+        }
+        other.variables.forEach(
+                (slot, value) -> variables.merge(slot, value, (own, added) -> union(List.of(own, added))));
+        return this;
+    }
+}
