@@ -12,7 +12,9 @@ import static kontor.sdk.Do.where;
 import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.sdk.Business;
@@ -65,6 +67,27 @@ class EarlierValuesTest {
             each($.Slot, _ -> increase(slot, hit.number()));
         });
 
+        final Rule throughAMap = on($.Tally.dozed, hit -> {
+            var numbers = new TreeMap<String, Long>();
+            numbers.put("s", db.get($.Slot, "s").number());
+            sleep(minutes(1));
+            lookAt("s");
+            db.update($.Slot, "s", $.Slot.number.to(numbers.get("s") + hit.number()));
+        });
+
+        final Rule afterItsOwnAddition = on($.Tally.wondered, hit -> {
+            var slot = db.get($.Slot, "s");
+            sleep(minutes(1));
+            db.update($.Slot, "s", $.Slot.number.plus(5L));
+            increase(slot, hit.number());
+        });
+
+        final Rule capturedByModify = on($.Tally.claimed, hit -> {
+            var slot = db.get($.Slot, "s");
+            sleep(minutes(1));
+            db.modify($.Slot, "s", current -> new Slot(current.id(), slot.number() + hit.number()));
+        });
+
         final Rule fromItsMessage = on($.Order.created, order -> {
             sleep(minutes(1));
             db.update($.Order, order.id(), $.Order.amount.to(order.amount() + 1));
@@ -86,7 +109,15 @@ class EarlierValuesTest {
     }
 
     static Stream<Event<Hit>> outdated() {
-        return Stream.of($.Tally.hit, $.Tally.echoed, $.Tally.gathered, $.Tally.listened, $.Tally.raced);
+        return Stream.of(
+                $.Tally.hit,
+                $.Tally.echoed,
+                $.Tally.gathered,
+                $.Tally.listened,
+                $.Tally.raced,
+                $.Tally.dozed,
+                $.Tally.wondered,
+                $.Tally.claimed);
     }
 
     private static Rehearsal begun(Class<? extends Business> business, Event<Hit> verb) {
@@ -149,6 +180,13 @@ class EarlierValuesTest {
             increase(slot, hit.number());
         });
 
+        final Rule besideAnEarlierValue = on($.Tally.dozed, hit -> {
+            var before = db.get($.Slot, "s");
+            sleep(minutes(1));
+            db.update(
+                    $.Slot, "s", $.Slot.number.to(db.get($.Slot, "s").number() + before.number() / 10 + hit.number()));
+        });
+
         final Rule newValueOfABranch = on($.Tally.raced, hit -> {
             sleep(minutes(1));
             all(List.of("s"), Slot.class, id -> new Slot(id, db.get($.Slot, id).number() + hit.number()))
@@ -159,7 +197,7 @@ class EarlierValuesTest {
     }
 
     static Stream<Event<Hit>> renewed() {
-        return Stream.of($.Tally.hit, $.Tally.echoed, $.Tally.gathered, $.Tally.raced);
+        return Stream.of($.Tally.hit, $.Tally.echoed, $.Tally.gathered, $.Tally.raced, $.Tally.dozed);
     }
 
     @ParameterizedTest
@@ -170,6 +208,51 @@ class EarlierValuesTest {
                 .after(minutes(1))
                 .thenNothingFails()
                 .then(world -> assertThat(world.entity($.Slot, "s").number()).isEqualTo(101));
+    }
+
+    @KontorEdition(2)
+    static final class Absent implements Business {
+        final Rule fromAList = on($.Tally.hit, _ -> {
+            long before = db.list($.Slot).stream().mapToLong(Slot::number).sum();
+            sleep(minutes(1));
+            db.upsert($.Slot, new Slot("s", before + 1));
+        });
+
+        final Rule afterLookingAgain = on($.Tally.echoed, _ -> {
+            long before = numberOrZero("s");
+            sleep(minutes(1));
+            assertThat(numberOrZero("s")).isNotNegative();
+            db.upsert($.Slot, new Slot("s", before + 1));
+        });
+
+        final Rule fromABranch = on($.Tally.gathered, _ -> {
+            long before = all(List.of("s"), Long.class, Absent::numberOrZero).getFirst();
+            sleep(minutes(1));
+            db.upsert($.Slot, new Slot("s", before + 1));
+        });
+
+        final Rule other = on($.Tally.toggled, hit -> db.create($.Slot, new Slot("s", hit.number())));
+
+        private static long numberOrZero(String id) {
+            return db.find($.Slot, id).map(Slot::number).orElse(0L);
+        }
+    }
+
+    @Test
+    void anEntityThatWasCreatedAfterTheRunHadMissedItIsNotOverwritten() {
+        for (var verb : List.of($.Tally.hit, $.Tally.echoed, $.Tally.gathered)) {
+            rehearse(Absent.class)
+                    .when(verb, new Hit("a", "", 1))
+                    .after(minutes(1))
+                    .thenCreates($.Slot, new Slot("s", 1)::equals);
+            rehearse(Absent.class)
+                    .when(verb, new Hit("a", "", 1))
+                    .after(Duration.ofSeconds(1))
+                    .when($.Tally.toggled, new Hit("b", "", 100))
+                    .after(minutes(1))
+                    .thenFails("KON-2420")
+                    .thenNothingUpdates($.Slot);
+        }
     }
 
     @KontorEdition(2)

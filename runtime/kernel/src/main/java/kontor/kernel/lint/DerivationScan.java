@@ -40,9 +40,11 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.lint.Origins.Age;
+import kontor.kernel.lint.Origins.Container;
 import kontor.kernel.lint.Origins.Data;
 import kontor.kernel.lint.Origins.FieldWord;
 import kontor.kernel.lint.Origins.Lambda;
@@ -53,12 +55,14 @@ import kontor.sdk.words.Field;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the {@link DerivedFields} of a rule. It follows values through variables, lambdas and the business's own methods, but not through objects that
- * are filled after their construction. It knows nouns but not ids, and passes a loop twice.
+ * Finds the {@link DerivedFields} of a rule. It follows values through variables, collections, lambdas and the business's own methods. It knows
+ * nouns but not ids, and passes a loop twice.
  */
 final class DerivationScan {
     /** Helpers that call each other could otherwise be followed exponentially often. */
     private static final int MAX_CALLS = 2_000;
+
+    private static final Pattern FILLING = Pattern.compile("(add|put|set|offer|compute)\\w*|push|merge");
 
     private static final Set<Origin> MESSAGE = Set.of(new Data(null, null, Age.EARLIER));
 
@@ -66,6 +70,7 @@ final class DerivationScan {
     private final Wires wires;
     private final DerivedFields found = new DerivedFields(new HashSet<>(), new HashSet<>());
     private final SequencedMap<MethodKey, Walk> entered = new LinkedHashMap<>();
+    private final Map<Container, Set<Origin>> contents = new HashMap<>();
     private int calls;
 
     private DerivationScan(List<Method> all, Wires wires) {
@@ -112,8 +117,15 @@ final class DerivationScan {
         return values.stream().flatMap(Set::stream).filter(kind::isInstance).map(kind::cast);
     }
 
-    private static Set<Origin> dataIn(Collection<Set<Origin>> values) {
-        return in(values, Data.class).collect(Collectors.toUnmodifiableSet());
+    private Set<Origin> dataIn(Collection<Set<Origin>> values) {
+        var contained = in(values, Container.class).flatMap(one -> contents.getOrDefault(one, Set.of()).stream());
+        return Stream.concat(in(values, Data.class), contained).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private void fill(Set<Origin> target, Set<Origin> value) {
+        var data = withoutMessages(dataIn(List.of(value)));
+        in(List.of(target), Container.class)
+                .forEach(one -> contents.merge(one, data, (known, more) -> Origins.union(List.of(known, more))));
     }
 
     // --- calls
@@ -125,6 +137,14 @@ final class DerivationScan {
         }
         if (call.name().equals("to") && call.owner().startsWith("kontor/sdk/words/")) {
             in(arguments, FieldWord.class).forEach(word -> written(word.noun(), word.field(), arguments, false));
+            return Set.of();
+        }
+        if (call.descriptor().endsWith("/words/Change;")) {
+            // The answer to such a write has the changes of others too.
+            in(arguments, FieldWord.class)
+                    .forEach(word -> replaceAll(data -> holds(data, word.noun(), word.field())
+                            ? new Data(data.noun(), data.field(), Age.EARLIER)
+                            : data));
             return Set.of();
         }
         if (SdkCalls.branches(call)) {
@@ -153,6 +173,9 @@ final class DerivationScan {
             return follow(own, arguments, further);
         }
         var result = Origins.union(List.of(all, lambdas(arguments, all)));
+        if (FILLING.matcher(call.name()).matches() && !arguments.isEmpty()) {
+            fill(arguments.getFirst(), result);
+        }
         return call.owner().equals("java/util/Optional") ? result : withoutMessages(result);
     }
 
@@ -195,11 +218,18 @@ final class DerivationScan {
         if (call.name().equals("atomically")) {
             lambdas(arguments, Set.of());
             aged(arguments);
+        } else if (noun != null && call.name().equals("modify")) {
+            var given = arguments.stream()
+                    .map(value -> Origins.map(value, superseding(noun)))
+                    .toList();
+            writtenWhole(noun, List.of(lambdas(given, read(noun))));
+            aged(arguments);
+            return Set.of(new Data(noun, null, Age.FRESH));
         } else if (noun != null && SdkCalls.READS.contains(call.name())) {
             return read(noun);
         } else if (noun != null && SdkCalls.WRITES.contains(call.name())) {
             if (call.name().equals("upsert") && !call.descriptor().contains("/Change;")) {
-                wires.fieldsOf(noun).forEach(field -> written(noun, field, arguments, true));
+                writtenWhole(noun, arguments);
             }
             if (call.owner().equals(SdkCalls.DB)) {
                 aged(arguments);
@@ -209,15 +239,24 @@ final class DerivationScan {
         return Set.of();
     }
 
+    private void writtenWhole(String noun, List<Set<Origin>> entity) {
+        wires.fieldsOf(noun).stream()
+                .filter(field -> !field.equals("id"))
+                .forEach(field -> written(noun, field, entity, true));
+    }
+
+    // Beside a later read, an earlier value is an input like any other, and may be that of another entity.
     private void written(String noun, String field, List<Set<Origin>> value, boolean isWhole) {
-        in(value, Data.class)
-                .filter(data -> holds(data, noun, field) && (isWhole || data.field() != null) && !field.equals("id"))
-                .forEach(data -> {
-                    found.all().add(noun + "." + field);
-                    if (data.age() == Age.EARLIER) {
-                        found.fromEarlier().add(noun + "." + field);
-                    }
-                });
+        var ages = in(List.of(dataIn(value)), Data.class)
+                .filter(data -> holds(data, noun, field) && (isWhole || data.field() != null))
+                .map(Data::age)
+                .toList();
+        if (!ages.isEmpty()) {
+            found.all().add(noun + "." + field);
+            if (ages.stream().allMatch(age -> age == Age.EARLIER)) {
+                found.fromEarlier().add(noun + "." + field);
+            }
+        }
     }
 
     private Set<Origin> read(String noun) {
@@ -241,6 +280,7 @@ final class DerivationScan {
 
     private void replaceAll(UnaryOperator<Data> change) {
         entered.values().forEach(walk -> walk.origins.replaceAll(change));
+        contents.replaceAll((_, value) -> Origins.map(value, change));
     }
 
     // --- instructions
@@ -265,7 +305,10 @@ final class DerivationScan {
                     origins.store(store.slot(), origins.pop(store.typeKind().slotSize()));
                 case ConstantInstruction load ->
                     origins.push(Set.of(), load.typeKind().slotSize());
-                case NewObjectInstruction _ -> origins.push(Set.of(), 1);
+                case NewObjectInstruction creation -> {
+                    contents.remove(new Container(creation));
+                    origins.push(Set.of(new Container(creation)), 1);
+                }
                 case NewMultiArrayInstruction array -> replace(array.dimensions(), 1);
                 case ArrayLoadInstruction load -> replace(2, load.typeKind().slotSize());
                 case ArrayStoreInstruction store ->
@@ -328,7 +371,10 @@ final class DerivationScan {
             int size = sizeOf(field.typeSymbol());
             switch (field.opcode()) {
                 case PUTSTATIC -> origins.pop(size);
-                case PUTFIELD -> origins.pop(size + 1);
+                case PUTFIELD -> {
+                    var value = origins.pop(size);
+                    fill(origins.pop(1), value);
+                }
                 default -> origins.push(valueOf(field, origins.pop(field.opcode() == Opcode.GETFIELD ? 1 : 0)), size);
             }
         }
@@ -341,7 +387,8 @@ final class DerivationScan {
                 return Set.of(new FieldWord(word.noun().name(), word.name()));
             }
             return Objects.requireNonNullElse(
-                    fieldOf(load.owner().asInternalName(), load.name().stringValue(), owner), withoutMessages(owner));
+                    fieldOf(load.owner().asInternalName(), load.name().stringValue(), owner),
+                    withoutMessages(dataIn(List.of(owner))));
         }
 
         private List<Set<Origin>> arguments(MethodTypeDesc type, boolean hasReceiver) {

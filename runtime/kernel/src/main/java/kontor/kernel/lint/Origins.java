@@ -1,5 +1,6 @@
 package kontor.kernel.lint;
 
+import java.lang.classfile.Instruction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -33,6 +34,9 @@ final class Origins {
      */
     record Data(@Nullable String noun, @Nullable String field, Age age) implements Origin {}
 
+    /** An object that may be filled later, such as a list. */
+    record Container(Instruction creation) implements Origin {}
+
     record NounWord(String noun) implements Origin {}
 
     record FieldWord(String noun, String field) implements Origin {}
@@ -55,7 +59,7 @@ final class Origins {
                         new Lambda(
                                 bodies,
                                 captured.stream().map(one -> map(one, change)).toList());
-                    case NounWord _, FieldWord _ -> origin;
+                    case NounWord _, FieldWord _, Container _ -> origin;
                 })
                 .collect(Collectors.toUnmodifiableSet());
     }

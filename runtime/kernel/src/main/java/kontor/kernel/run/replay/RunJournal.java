@@ -538,7 +538,7 @@ public final class RunJournal {
         lostSecrets.ifAtLeast(SecretUse.TESTED).ifPresent(end -> tried.lacksSecret(end.detail()));
     }
 
-    boolean hasStore() {
+    public boolean hasStore() {
         return host.hasStore();
     }
 

@@ -186,7 +186,7 @@ public final class CheckedWrites {
                         key,
                         request,
                         new EntityCommand.Update(FieldChange.in(request), false),
-                        reads.whole(key));
+                        reads.whole(key, new EntityCommand.Update(FieldChange.in(request), false)));
     }
 
     private JsonNode write(

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import kontor.kernel.entity.EntityCommand.FieldChange;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
@@ -15,6 +16,8 @@ import kontor.kernel.model.Translation;
 import kontor.kernel.personal.Layout;
 import kontor.kernel.run.replay.Steps;
 import kontor.sdk.Rule.Guarantee;
+import kontor.sdk.words.Change;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The values from which a rule may compute a write although they are not from its last read of the entity. It keeps only the fields that are
@@ -34,7 +37,8 @@ final class EarlierValues {
     private final Steps steps;
     private final Map<EntityKey, Map<String, Value>> byEntity = new LinkedHashMap<>();
 
-    record Value(JsonNode json, int step, String run) {}
+    /** Its JSON is null if the entity did not exist. */
+    record Value(@Nullable JsonNode json, int step, String run) {}
 
     EarlierValues(RuleModel rule, Steps steps) {
         this.rule = rule;
@@ -57,28 +61,41 @@ final class EarlierValues {
     }
 
     /** Notes a read. The first one counts. */
-    void read(EntityKey entity, ObjectNode state) {
+    void read(EntityKey entity, @Nullable ObjectNode state) {
         fieldsOf(entity.noun())
                 .forEach(field -> of(entity)
                         .putIfAbsent(
                                 field,
                                 new Value(
-                                        Json.of(state.get(field)),
+                                        state == null ? null : Json.of(state.get(field)),
                                         steps.journal().index(),
                                         steps.runId())));
     }
 
-    /** Notes values from a message or a branch. The last ones count. */
+    /** Notes values from a message or a branch, or with JSON null that the entity did not exist. The last ones count. */
     void given(EntityKey entity, JsonNode values) {
         fieldsOf(entity.noun())
-                .filter(values::has)
+                .filter(field -> values.isNull() || values.has(field))
                 .forEach(field -> of(entity).put(field, new Value(values.get(field), GIVEN, steps.runId())));
     }
 
-    void written(EntityKey entity, Stream<String> fields) {
+    /** Notes a write of the run. One that adds to a number changes what the entity has if nobody else has written. */
+    void written(EntityKey entity, Stream<FieldChange> changes) {
         if (!byEntity.isEmpty() && byEntity.get(entity) instanceof Map<String, Value> values) {
-            fields.forEach(values::remove);
+            values.values().removeIf(value -> value.json() == null);
+            changes.forEach(change -> values.computeIfPresent(change.field(), (_, value) -> after(value, change)));
         }
+    }
+
+    private static @Nullable Value after(Value value, FieldChange change) {
+        return change.kind() == Change.Kind.ADD
+                        && value.json() != null
+                        && value.json().isNumber()
+                ? new Value(
+                        Json.of(value.json().decimalValue().add(change.value().decimalValue())),
+                        value.step(),
+                        value.run())
+                : null;
     }
 
     /** Returns the values of an entity, by field. */
@@ -92,7 +109,7 @@ final class EarlierValues {
             var own = Json.object();
             values.forEach((field, value) -> {
                 if (value.run().equals(steps.runId()) && !isPersonal(entity.noun(), field)) {
-                    own.set(field, value.json());
+                    own.set(field, Json.of(value.json()));
                 }
             });
             if (!own.isEmpty() && result.path(READ).size() < MAX_REPORTED) {
@@ -100,7 +117,7 @@ final class EarlierValues {
                         .addArray()
                         .add(entity.noun().name())
                         .add(entity.id())
-                        .add(own);
+                        .add(values.values().stream().anyMatch(value -> value.json() == null) ? Json.of(null) : own);
             }
         });
     }
@@ -113,8 +130,11 @@ final class EarlierValues {
     void takeFrom(JsonNode result) {
         for (var one : result.path(READ)) {
             if (steps.code().noun(one.get(0).asText()) instanceof NounModel noun) {
-                given(new EntityKey(noun, one.get(1).asText()), Translation.members(noun.shape(), (ObjectNode)
-                        one.get(2)));
+                given(
+                        new EntityKey(noun, one.get(1).asText()),
+                        one.get(2) instanceof ObjectNode values
+                                ? Translation.members(noun.shape(), values)
+                                : one.get(2));
             }
         }
     }

@@ -17,6 +17,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Translation;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.replay.Steps;
 import kontor.sdk.Rule.Guarantee;
 import kontor.sdk.words.Change;
@@ -57,9 +58,7 @@ final class ReadValues {
                 ? replaced(entity.noun(), last, state)
                 : null;
         byEntity.put(entity, new Read(state, steps.journal().index(), true, others));
-        if (state != null) {
-            earlier.read(entity, state);
-        }
+        earlier.read(entity, state);
     }
 
     private static ObjectNode replaced(NounModel noun, Read last, @Nullable ObjectNode state) {
@@ -96,7 +95,7 @@ final class ReadValues {
 
     /** Notes the run's own write, with which a later one must not conflict. Its answer does not replace a read, whose values the rule may still use. */
     void written(EntityKey entity, EntityCommand command, JsonNode after) {
-        earlier.written(entity, changes(entity.noun(), command).map(FieldChange::field));
+        earlier.written(entity, changes(entity.noun(), command));
         var read = byEntity.isEmpty() ? null : byEntity.remove(entity);
         if (read == null || !read.isAsked()) {
             if (steps.has(Guarantee.NO_LOST_UPDATES) && after instanceof ObjectNode state) {
@@ -119,14 +118,17 @@ final class ReadValues {
         var read = byEntity.get(entity);
         int first = read == null ? EarlierValues.GIVEN : read.step();
         for (var one : earlier.valuesOf(entity).entrySet()) {
-            if (read != null
-                    && expected.values() instanceof ObjectNode values
-                    && values.has(one.getKey())
-                    && !Equivalence.test(values.get(one.getKey()), valueOf(one.getKey(), stateOf(entity, read)))) {
+            if (read != null && differs(expected.values(), stateOf(entity, read), one.getKey())) {
                 first = Math.min(first, one.getValue().step());
             }
         }
         return first;
+    }
+
+    private static boolean differs(@Nullable ObjectNode expected, @Nullable ObjectNode read, String field) {
+        return expected == null
+                ? read != null
+                : expected.has(field) && !Equivalence.test(expected.get(field), valueOf(field, read));
     }
 
     /** Returns the expectation that an entity which was read is unchanged in all its fields. */
@@ -178,7 +180,7 @@ final class ReadValues {
 
     /**
      * Takes a list that has lacked an entity for a read of its absence, if an upsert computes a field from itself. The entity may only have failed
-     * to match, so this is done once, and only while the run can read again.
+     * to match. A run that can read again finds that out under a reservation, and any other by the time of the creation.
      *
      * @param isReserved whether the entity exists, and this attempt has reserved it
      */
@@ -186,10 +188,22 @@ final class ReadValues {
         if (!listed.isEmpty()
                 && !isReserved
                 && listed.get(entity.noun().name()) instanceof Integer step
-                && steps.journal().isFollowedOnlyByReads(step)
-                && setBy(entity, command).anyMatch(field -> isDerived(entity.noun(), field))) {
-            byEntity.putIfAbsent(entity, new Read(null, step, true, null));
+                && !byEntity.containsKey(entity)
+                && setBy(entity, command).anyMatch(field -> isDerived(entity.noun(), field))
+                && (steps.journal().isFollowedOnlyByReads(step) || isNewerThan(step, entity))) {
+            byEntity.put(entity, new Read(null, step, true, null));
         }
+    }
+
+    private boolean isNewerThan(int step, EntityKey entity) {
+        var journal = steps.journal();
+        if (journal.recordedAt(journal.next()) != null || !journal.hasStore()) {
+            return false;
+        }
+        var state = steps.current(entity.noun(), entity.id());
+        var listedAt = journal.recordedAt(step) instanceof StepRecord list ? list.startedAt() : steps.now();
+        return !state.exists()
+                || (state.createdAt() != null && state.createdAt().isAfter(listedAt));
     }
 
     private boolean isDerived(NounModel noun, String field) {
@@ -229,10 +243,14 @@ final class ReadValues {
         if (last != null && last.values() instanceof ObjectNode read) {
             values.setAll(read);
         }
-        fields.stream()
-                .filter(known::containsKey)
-                .forEach(field -> values.set(
-                        field, Objects.requireNonNull(known.get(field)).json()));
+        for (var field : fields) {
+            if (known.get(field) instanceof EarlierValues.Value value) {
+                if (value.json() == null) {
+                    return new Expect(null, 0);
+                }
+                values.set(field, value.json());
+            }
+        }
         return new Expect(values, 0);
     }
 
