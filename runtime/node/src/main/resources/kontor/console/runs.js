@@ -160,6 +160,7 @@ export function RunPage({ id }) {
     ["Queued at", run.queuedAt ? queuedAt(run.queuedAt) : null],
     ["Batch", inItsPlace(run, "batchedInto")],
     ["Superseded by", inItsPlace(run, "supersededBy")],
+    ["Joined", inItsPlace(run, "joinedRun")],
     ["Resumes", run.wakeAt ? h(Time, { at: run.wakeAt }) : null],
     ["Attempts", run.attempts],
     ["Release", h(Release, { id: run.release })],

@@ -70,6 +70,7 @@ final class NodeSerializer extends SerializerWithStringManifest {
             ShardCommand.Caused.class,
             ShardCommand.Matched.class,
             ShardCommand.TickNow.class,
+            ShardCommand.Backfill.class,
             ShardCommand.Pause.class);
 
     /** A message begins with the sender's deployment number, so that it can be deferred without being parsed. */

@@ -1,10 +1,8 @@
 package kontor.sdk;
 
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.Period;
 import java.time.ZoneId;
-import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
 
 /**
@@ -30,17 +28,5 @@ public record CalendarPeriod(Period length, ZoneId zone) {
     /** Returns the beginning of this period if it ends at {@code end}. This is a recorded step. */
     public Instant before(Instant end) {
         return Run.current().after(end, length.negated(), zone);
-    }
-
-    /** Returns the zone with this id. Refused (KON-1160) if there is none. */
-    static ZoneId zone(String id) {
-        try {
-            return ZoneId.of(id.strip());
-        } catch (DateTimeException e) {
-            throw new KontorException(
-                    Code.UNKNOWN_ZONE,
-                    "'" + id + "' is not a time zone; expected a name such as Europe/Berlin or UTC",
-                    e);
-        }
     }
 }

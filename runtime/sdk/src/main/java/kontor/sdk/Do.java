@@ -12,6 +12,9 @@ import java.util.SequencedCollection;
 import java.util.function.Supplier;
 import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Body;
+import kontor.sdk.Lambdas.Computation;
+import kontor.sdk.Lambdas.LongStepBody;
+import kontor.sdk.Lambdas.LongStepTask;
 import kontor.sdk.Lambdas.Opener;
 import kontor.sdk.Lambdas.StepBody;
 import kontor.sdk.Lambdas.StepTask;
@@ -21,6 +24,7 @@ import kontor.sdk.spi.Collector;
 import kontor.sdk.spi.InsideStep;
 import kontor.sdk.spi.Run;
 import kontor.sdk.spi.StepPolicy;
+import kontor.sdk.spi.Zones;
 import kontor.sdk.words.Action;
 import kontor.sdk.words.AnyOf;
 import kontor.sdk.words.Awaitable;
@@ -29,9 +33,13 @@ import kontor.sdk.words.Command;
 import kontor.sdk.words.CompletedBranches;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Event;
+import kontor.sdk.words.FailedRun;
 import kontor.sdk.words.From;
+import kontor.sdk.words.Heartbeat;
+import kontor.sdk.words.Joined;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Schedule;
+import kontor.sdk.words.SelectCase;
 import kontor.sdk.words.Trigger;
 import kontor.sdk.words.Where;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +120,14 @@ public final class Do {
      */
     public static <P> Rule.On<Message<P>> on(AnyOf<P> any, Body<Message<P>> body) {
         return Collector.made(Rule.On.listening(any, body));
+    }
+
+    /**
+     * Declares a rule that reacts when a run of its business has failed for good, after its retries and compensations. A failure that this rule causes
+     * without a wait in between is not reported, so it cannot loop.
+     */
+    public static Rule.On<FailedRun> onFailure(Body<FailedRun> body) {
+        return on(new Event<>(FailedRun.TYPE, FailedRun.class), body);
     }
 
     /** Declares a rule that runs at each tick of a schedule: {@code every($.Daily, () -> ...)}. */
@@ -244,6 +260,70 @@ public final class Do {
         return Run.current().next(event, List.of(condition), null, timeout, unless);
     }
 
+    /** Waits for an event or a trigger. Returns empty if none was accepted by the deadline. */
+    public static <P> Optional<P> next(Awaitable<P> event, Condition<?> condition, Instant deadline) {
+        return Run.current().nextBy(event, condition, null, deadline, Unless.NEVER);
+    }
+
+    /** Waits for an event or a trigger that passes the test. Returns empty if none was accepted by the deadline. */
+    public static <P> Optional<P> next(Awaitable<P> event, Condition<?> condition, Test<P> test, Instant deadline) {
+        return Run.current().nextBy(event, condition, test, deadline, Unless.NEVER);
+    }
+
+    /** Waits for an event or a trigger. Returns empty after the deadline, or if a message of {@code unless} arrives first. */
+    public static <P> Optional<P> next(Awaitable<P> event, Condition<?> condition, Instant deadline, Unless unless) {
+        return Run.current().nextBy(event, condition, null, deadline, unless);
+    }
+
+    /**
+     * Waits for the earliest of up to eight events or triggers, or for a deadline, and returns the result of that case. Only its event is used up.
+     *
+     * <pre>{@code
+     * String end = select(
+     *     upon($.Order.paid, about(id), paid -> "paid"),
+     *     upon($.Order.cancelled, about(id), why -> why.reason()),
+     *     after(days(3), () -> "late"));
+     * }</pre>
+     */
+    @SafeVarargs
+    public static <R extends @Nullable Object> R select(SelectCase<? extends R>... cases) {
+        return Run.current().select(List.<SelectCase<? extends R>>of(cases));
+    }
+
+    /** Returns the case of a {@link #select} for an event or a trigger. Its code is part of the run, and may use every word. */
+    public static <P, R extends @Nullable Object> SelectCase<R> upon(
+            Awaitable<P> event, Condition<?> condition, Answer<P, R> then) {
+        return new SelectCase.Upon<>(event, condition, then);
+    }
+
+    /** Returns the case of a {@link #select} for a timeout, which counts from that step. */
+    public static <R extends @Nullable Object> SelectCase<R> after(Duration timeout, Computation<R> then) {
+        return new SelectCase.Timeout<>(timeout, then);
+    }
+
+    /** Returns the case of a {@link #select} for a deadline. An event that was accepted after it does not count. */
+    public static <R extends @Nullable Object> SelectCase<R> after(Instant deadline, Computation<R> then) {
+        return new SelectCase.Deadline<>(deadline, then);
+    }
+
+    /** Returns the case of a {@link #select} for the end of a calendar period, counted from {@link #now()}. */
+    public static <R extends @Nullable Object> SelectCase<R> after(CalendarPeriod period, Computation<R> then) {
+        return after(in(period), then);
+    }
+
+    /**
+     * Completes this run, and sends an event whose runs continue it: they receive the events that it has not read, and an exclusive one gets its turn.
+     * The payload must be about the run's subject, or have none. Never returns.
+     */
+    public static <P> void continueAs(Event<P> event, P payload) {
+        Run.current().continueAs(event, payload);
+    }
+
+    /** Like {@link #continueAs(Event, Object)}, with an action. */
+    public static <P> void continueAs(Action<P> action, P payload) {
+        Run.current().continueAs(action, payload);
+    }
+
     /** Names a message that ends a sleep or a wait early. A message that has arrived since the run began counts too. */
     public static Unless unless(Awaitable<?> event, Condition<?> condition) {
         return Unless.NEVER.or(event, condition);
@@ -333,7 +413,7 @@ public final class Do {
 
     /** Returns a period of calendar months in a time zone: {@code months(1, "Europe/Berlin")}. */
     public static CalendarPeriod months(int n, String zone) {
-        return new CalendarPeriod(Period.ofMonths(n), CalendarPeriod.zone(zone));
+        return new CalendarPeriod(Period.ofMonths(n), Zones.of(zone));
     }
 
     /**
@@ -341,7 +421,7 @@ public final class Do {
      * clocks change in between.
      */
     public static CalendarPeriod days(int n, String zone) {
-        return new CalendarPeriod(Period.ofDays(n), CalendarPeriod.zone(zone));
+        return new CalendarPeriod(Period.ofDays(n), Zones.of(zone));
     }
 
     /** Returns a duration of {@code n} times 24 hours. */
@@ -460,6 +540,29 @@ public final class Do {
      */
     public static void step(String name, Duration timeout, Retry retry, StepTask body) {
         step(name, Void.class, timeout, retry, withoutResult(body));
+    }
+
+    /**
+     * Executes a long step, which saves its progress and continues from there after a crash or a failure:
+     * {@code step("import", heartbeat(seconds(30)), Long.class, (key, progress) -> ...)}. An attempt whose heartbeat stops is interrupted, and has failed.
+     */
+    public static <T extends @Nullable Object> T step(
+            String name, Heartbeat options, Class<T> type, LongStepBody<T> body) {
+        return Run.current().longStep(name, options, type, body);
+    }
+
+    /** Executes a long step without a result. */
+    @SuppressWarnings("NullAway") // Void has only null.
+    public static void step(String name, Heartbeat options, LongStepTask body) {
+        step(name, options, Void.class, (key, progress) -> {
+            body.run(key, progress);
+            return null;
+        });
+    }
+
+    /** Returns the options of a long step that must report at least this often. */
+    public static Heartbeat heartbeat(Duration interval) {
+        return new Heartbeat(interval, null, null);
     }
 
     @SuppressWarnings("NullAway") // Void has only null.
@@ -605,6 +708,62 @@ public final class Do {
     /** Like {@link #all(SequencedCollection, Branching, Body)}. */
     public static <T> void all(List<T> items, Branching options, Body<T> branch) {
         all((SequencedCollection<T>) items, options, branch);
+    }
+
+    /** Runs two branches of different types side by side, like {@code all}. */
+    public static <A extends @Nullable Object, B extends @Nullable Object> Joined.Two<A, B> together(
+            Class<A> firstType, Computation<A> first, Class<B> secondType, Computation<B> second) {
+        var results = Run.current().together(List.of(firstType, secondType), List.of(first, second));
+        return new Joined.Two<>(resultAt(results, 0), resultAt(results, 1));
+    }
+
+    /** Runs three branches of different types side by side, like {@code all}. */
+    public static <A extends @Nullable Object, B extends @Nullable Object, C extends @Nullable Object>
+            Joined.Three<A, B, C> together(
+                    Class<A> firstType,
+                    Computation<A> first,
+                    Class<B> secondType,
+                    Computation<B> second,
+                    Class<C> thirdType,
+                    Computation<C> third) {
+        var results = Run.current().together(List.of(firstType, secondType, thirdType), List.of(first, second, third));
+        return new Joined.Three<>(resultAt(results, 0), resultAt(results, 1), resultAt(results, 2));
+    }
+
+    // Class.cast would refuse a primitive type.
+    @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"})
+    private static <T extends @Nullable Object> T resultAt(List<?> results, int place) {
+        return (T) results.get(place);
+    }
+
+    /**
+     * Executes a part of a run that a message can cancel: {@code scope(unless($.Order.cancelled, about(id)), () -> ship(id))}. Returns true if the body
+     * has finished. Otherwise it stops the body with its tasks, branches and commands, and returns false when their compensations are done.
+     *
+     * <p>The body is a branch, so it must not modify anything that it captures. If it refuses or fails, this method throws.
+     */
+    public static boolean scope(Unless unless, Task body) {
+        return Run.current().scope(unless, null, null, body);
+    }
+
+    /** Executes a scope that a timeout also cancels. */
+    public static boolean scope(Unless unless, Duration timeout, Task body) {
+        return Run.current().scope(unless, timeout, null, body);
+    }
+
+    /** Executes a scope that a deadline also cancels. */
+    public static boolean scope(Unless unless, Instant deadline, Task body) {
+        return Run.current().scope(unless, null, deadline, body);
+    }
+
+    /** Executes a scope that only a timeout cancels. */
+    public static boolean scope(Duration timeout, Task body) {
+        return scope(Unless.NEVER, timeout, body);
+    }
+
+    /** Executes a scope that only a deadline cancels. */
+    public static boolean scope(Instant deadline, Task body) {
+        return scope(Unless.NEVER, deadline, body);
     }
 
     /** Limits how many branches of {@code all} or {@code first} are under way; the default is 100. */

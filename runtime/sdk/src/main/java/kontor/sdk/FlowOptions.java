@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kontor.sdk.Lambdas.KeyFunction;
 import kontor.sdk.Lambdas.PriorityFunction;
+import kontor.sdk.words.Awaitable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,9 @@ public final class FlowOptions<P> {
     private @Nullable Exclusive<P> exclusive;
     private @Nullable PriorityFunction<P> priority;
     private @Nullable String group;
+    private @Nullable String turnGroup;
+    private boolean joinsOpenRun;
+    private final List<Awaitable<?>> cancellations = new ArrayList<>();
 
     FlowOptions() {}
 
@@ -76,5 +80,32 @@ public final class FlowOptions<P> {
     /** Returns the name under which several rules share their limits, or null if there is none. */
     public @Nullable String group() {
         return group;
+    }
+
+    void setTurnGroup(String value) {
+        turnGroup = value;
+    }
+
+    void joinOpenRun() {
+        joinsOpenRun = true;
+    }
+
+    void cancelOn(Awaitable<?> event) {
+        cancellations.add(event);
+    }
+
+    /** Returns the name under which several rules are exclusive together, or null if there is none. */
+    public @Nullable String turnGroup() {
+        return turnGroup;
+    }
+
+    /** Returns whether an event that the subject's open run receives starts no other. */
+    public boolean joinsOpenRun() {
+        return joinsOpenRun;
+    }
+
+    /** Returns the messages that cancel the open runs of their subject. */
+    public List<Awaitable<?>> cancellations() {
+        return List.copyOf(cancellations);
     }
 }

@@ -2,6 +2,7 @@ package kontor.sdk;
 
 import java.io.Serializable;
 import java.sql.Connection;
+import kontor.sdk.words.Heartbeat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,24 @@ public final class Lambdas {
     @FunctionalInterface
     public interface Task extends Serializable {
         void run() throws Exception;
+    }
+
+    /** A body without a parameter that returns a result. */
+    @FunctionalInterface
+    public interface Computation<R extends @Nullable Object> extends Serializable {
+        R run() throws Exception;
+    }
+
+    /** The body of a long step with a result. It gets the step's idempotency key, and reports its progress. */
+    @FunctionalInterface
+    public interface LongStepBody<T extends @Nullable Object> extends Serializable {
+        T run(String key, Heartbeat.Progress progress) throws Throwable;
+    }
+
+    /** The body of a long step without a result. */
+    @FunctionalInterface
+    public interface LongStepTask extends Serializable {
+        void run(String key, Heartbeat.Progress progress) throws Throwable;
     }
 
     /** The body of a step with a result. It gets the step's idempotency key, and may block. */

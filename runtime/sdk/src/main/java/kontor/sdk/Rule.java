@@ -12,6 +12,8 @@ import kontor.sdk.Lambdas.KeyFunction;
 import kontor.sdk.Lambdas.PriorityFunction;
 import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
+import kontor.sdk.spi.Zones;
+import kontor.sdk.words.Awaitable;
 import kontor.sdk.words.Schedule;
 import kontor.sdk.words.Source;
 import org.jetbrains.annotations.ApiStatus;
@@ -208,6 +210,30 @@ public abstract sealed class Rule {
             return this;
         }
 
+        /** Like {@link #exclusive()}, with one turn for all rules that give this name. For another key than the subject, add {@link #exclusive(KeyFunction)}. */
+        public On<P> exclusiveWith(String name) {
+            flow.setTurnGroup(name);
+            return flow.exclusive() == null ? exclusive() : this;
+        }
+
+        /**
+         * Lets an event join the open run of its subject, which receives it with {@code next} or {@code select}. An event that no open run receives starts
+         * a run, once the previous one has ended. The rule is {@link #exclusive()}.
+         */
+        public On<P> joiningOpenRun() {
+            flow.joinOpenRun();
+            return flow.exclusive() == null ? exclusive() : this;
+        }
+
+        /**
+         * Lets an event or a trigger cancel the open runs that this rule has for the same subject, also those that are still queued. They stop their tasks,
+         * branches and commands, and compensate. Call it again for further events.
+         */
+        public On<P> cancelOn(Awaitable<?> event) {
+            flow.cancelOn(event);
+            return this;
+        }
+
         /**
          * Limits the number of runs that execute at the same time, across the whole cluster. A run that sleeps, waits
          * or pauses does not count.
@@ -392,7 +418,7 @@ public abstract sealed class Rule {
 
         /** Sets the schedule's time zone; the default is UTC. */
         public Every zone(String id) {
-            this.zone = CalendarPeriod.zone(id);
+            this.zone = Zones.of(id);
             return this;
         }
 

@@ -58,6 +58,9 @@ final class ReplayVerdict {
         if (MergedRun.supersededBy(newer).equals(run.result())) {
             throw failure("was superseded by a newer message; export the run " + newer, null);
         }
+        if (MergedRun.joinedBy(run.result()) instanceof String open) {
+            throw failure("has left its event to an open run; export the run " + open, null);
+        }
         return switch (stop) {
             case Stop.Differs(var reason, int index, var place) -> {
                 if (!isRepeatedByRetry(index)) {

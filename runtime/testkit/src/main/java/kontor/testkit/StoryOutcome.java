@@ -2,6 +2,7 @@ package kontor.testkit;
 
 import static kontor.testkit.Playthrough.join;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -9,6 +10,7 @@ import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.run.Branches;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.shard.EachPage;
 
@@ -63,10 +65,15 @@ final class StoryOutcome {
     }
 
     private static String run(RunRecord run) {
-        var result = run.result() == null ? "" : " -> " + Json.text(run.result());
+        var result = run.result() == null ? "" : " -> " + Json.text(shown(run, run.result()));
         return "run " + run.rule() + (run.row() == null ? "" : "[" + run.row() + "]") + " of " + run.message() + " is "
                 + run.state().word() + (run.timerAt() == null ? "" : " until " + run.wakeAt())
                 + (run.error() == null ? "" : " " + error(run.error())) + result;
+    }
+
+    // A branch also reports the stamps of the messages that it has received, which a restart shifts by nanoseconds.
+    private static JsonNode shown(RunRecord run, JsonNode result) {
+        return run.row() != null && result.has(Branches.VALUE) ? result.get(Branches.VALUE) : result;
     }
 
     private static String error(Outcome.Refused error) {

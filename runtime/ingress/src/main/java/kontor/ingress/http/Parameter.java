@@ -108,6 +108,12 @@ public record Parameter(String in, String schema, String description) {
             Map.entry("shard", new Parameter("query", "integer", "The shard's number")),
             Map.entry("entity", new Parameter("query", "string", "The entity's id")),
             Map.entry("past:at", new Parameter("query", "string", "The time, in RFC 3339; the present by default")),
+            Map.entry(
+                    "tick:at",
+                    new Parameter("query", "string", "A past time of the schedule, in RFC 3339; each runs once")),
+            Map.entry(
+                    "tick:repeat",
+                    new Parameter("query", "boolean", "Also run it if retention may have deleted its earlier run")),
             Map.entry("past:version", new Parameter("query", "integer", "Only the events after this version")),
             Map.entry("claim:field", new Parameter("query", "string", "The unique field")),
             Map.entry("claim:value", new Parameter("query", "string", "The value of that field")),

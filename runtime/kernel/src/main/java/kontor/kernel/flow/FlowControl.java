@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import kontor.kernel.message.Message;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param turnKey the key by which messages are combined and runs take turns; null for the default
  * @param priority higher ones pass a limit first
  * @param group the name under which several rules share their limits
+ * @param openRuns how other rules and later messages affect its open runs. Internal to the runtime
  */
 public record FlowControl(
         List<Limit> limits,
@@ -23,9 +25,31 @@ public record FlowControl(
         boolean exclusive,
         @Nullable Function<Message, String> turnKey,
         @Nullable ToIntFunction<Message> priority,
-        @Nullable String group) {
+        @Nullable String group,
+        OpenRuns openRuns) {
     /** No flow control: runs execute as they arrive. */
     public static final FlowControl NONE = new FlowControl(List.of(), null, false, null, null, null);
+
+    /** Creates options under which nothing affects an open run. */
+    public FlowControl(
+            List<Limit> limits,
+            @Nullable Collect collect,
+            boolean exclusive,
+            @Nullable Function<Message, String> turnKey,
+            @Nullable ToIntFunction<Message> priority,
+            @Nullable String group) {
+        this(limits, collect, exclusive, turnKey, priority, group, new OpenRuns(null, false, List.of()));
+    }
+
+    /**
+     * What affects the open runs of a rule.
+     *
+     * @param turnGroup the name under which several rules are exclusive together
+     * @param areJoined whether the run of an event that the open run receives completes without executing
+     * @param cancelledBy the types of the messages that cancel those of their subject
+     */
+    @ApiStatus.Internal
+    public record OpenRuns(@Nullable String turnGroup, boolean areJoined, List<String> cancelledBy) {}
 
     /**
      * A concurrency limit or a throttle.

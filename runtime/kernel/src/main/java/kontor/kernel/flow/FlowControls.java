@@ -2,6 +2,7 @@ package kontor.kernel.flow;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,13 +13,16 @@ import kontor.kernel.flow.FlowControl.Limit;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.ReleaseContext;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.VerbModel;
 import kontor.sdk.FlowOptions;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.KeyFunction;
 import kontor.sdk.Rate;
 import kontor.sdk.Rule;
 import kontor.sdk.spi.Code;
+import kontor.sdk.words.Awaitable;
 import kontor.sdk.words.Command;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a rule's {@link FlowControl} from its author's options, and refuses options that cannot work. */
@@ -79,6 +83,34 @@ public final class FlowControls<P> {
         }
     }
 
+    /** Refuses (KON-1741) a rule whose open runs no message could join or cancel. */
+    @ApiStatus.Internal
+    public static void requireSubjects(RuleModel rule, Function<String, @Nullable VerbModel> verbs) {
+        var options = rule.flow().openRuns();
+        var own = rule.listens() instanceof RuleModel.Listens.To to ? verbs.apply(to.type()) : null;
+        if (options.areJoined()
+                && (own == null
+                        || own.subject() == null
+                        || !own.external()
+                        || own.kind() != VerbModel.Kind.EVENT
+                        || rule.answers())) {
+            throw misfit(
+                    rule.name(),
+                    "joiningOpenRun() needs an event of the vocabulary that has a subject, and no command, action, wildcard or event of an entity; send such an event");
+        }
+        for (var type : options.cancelledBy()) {
+            for (var verb : Arrays.asList(own, verbs.apply(type))) {
+                if (verb == null || verb.subject() == null) {
+                    throw misfit(
+                            rule.name(),
+                            "cancelOn(" + type + ") finds runs by their subject, which "
+                                    + (verb == null ? "a wildcard or an unknown verb" : verb.name())
+                                    + " does not have; mark a component with @Subject, or use scope(...)");
+                }
+            }
+        }
+    }
+
     private static List<String> describe(RuleModel rule) {
         return rule.flow().limits().stream()
                 .map(limit ->
@@ -110,7 +142,31 @@ public final class FlowControls<P> {
                 exclusive != null,
                 key(turnKey),
                 priority == null ? null : message -> called(priority::of, message),
-                group);
+                group,
+                openRuns(given));
+    }
+
+    private FlowControl.OpenRuns openRuns(FlowOptions<P> given) {
+        var name = given.turnGroup();
+        if (name != null && name.isBlank()) {
+            throw misfit("exclusiveWith(\"" + name + "\") needs a name");
+        }
+        if ((name != null || given.joinsOpenRun()) && (given.exclusive() == null || collect != null)) {
+            throw misfit(
+                    "exclusiveWith(...) and joiningOpenRun() make a rule exclusive, and do not combine with parallel(), serial(), inOrder(), debounce(...) or batch(...)");
+        }
+        if (given.joinsOpenRun() && turnKey != null) {
+            throw misfit(
+                    "an event joins the open run of its subject, so exclusive(...) can have no key; mark the key with @Subject instead");
+        }
+        if (!given.cancellations().isEmpty() && collect instanceof FlowControl.Batch) {
+            throw misfit(
+                    "a batch has no single subject, so it does not combine with cancelOn(...); check each item in the body instead");
+        }
+        return new FlowControl.OpenRuns(
+                name,
+                given.joinsOpenRun(),
+                given.cancellations().stream().map(Awaitable::name).toList());
     }
 
     private void add(FlowOptions.Option<P> option) {
@@ -187,6 +243,10 @@ public final class FlowControls<P> {
     }
 
     private KontorException misfit(String problem) {
+        return misfit(rule, problem);
+    }
+
+    private static KontorException misfit(String rule, String problem) {
         return new KontorException(Code.CONFLICTING_OPTIONS, "rule " + rule + ": " + problem);
     }
 }

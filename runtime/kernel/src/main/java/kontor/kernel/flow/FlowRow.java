@@ -1,8 +1,11 @@
 package kontor.kernel.flow;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.time.Instant;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /** The durable state of flow control, shared turns and transactions. A shard writes these rows with its records, and reads all of them when it recovers. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
@@ -11,13 +14,25 @@ import org.jetbrains.annotations.ApiStatus;
     @JsonSubTypes.Type(value = GateEntry.class, name = "entry"),
     @JsonSubTypes.Type(value = Notice.class, name = "notice"),
     @JsonSubTypes.Type(value = FlowRow.Visiting.class, name = "visiting"),
+    @JsonSubTypes.Type(value = FlowRow.Overtaking.class, name = "overtaking"),
+    @JsonSubTypes.Type(value = FlowRow.Cancellable.class, name = "cancellable"),
+    @JsonSubTypes.Type(value = FlowRow.UnwantedCommand.class, name = "unwanted"),
     @JsonSubTypes.Type(value = TurnRow.Parent.class, name = "parent"),
     @JsonSubTypes.Type(value = TurnRow.Event.class, name = "event"),
     @JsonSubTypes.Type(value = TransactionRow.Reservation.class, name = "reservation"),
     @JsonSubTypes.Type(value = TransactionRow.Committing.class, name = "committing"),
     @JsonSubTypes.Type(value = TransactionRow.Decision.class, name = "decision")
 })
-public sealed interface FlowRow permits Pass, GateEntry, Notice, TransactionRow, TurnRow, FlowRow.Visiting {
+public sealed interface FlowRow
+        permits Pass,
+                GateEntry,
+                Notice,
+                TransactionRow,
+                TurnRow,
+                FlowRow.Visiting,
+                FlowRow.Overtaking,
+                FlowRow.Cancellable,
+                FlowRow.UnwantedCommand {
     /** Unique in its shard. */
     String name();
 
@@ -29,6 +44,46 @@ public sealed interface FlowRow permits Pass, GateEntry, Notice, TransactionRow,
             var undo = visit.undo();
             return "visit " + visit.parent() + " " + visit.step() + " " + visit.page()
                     + (undo == null ? "" : " " + undo.step());
+        }
+    }
+
+    /** An event that has joined a run while an earlier one still waits for the turn. The run of that one must not receive it again. */
+    @ApiStatus.Internal
+    record Overtaking(GateId turn, String run, String message, String type, Instant accepted) implements FlowRow {
+        @Override
+        public String name() {
+            return "overtaking " + run;
+        }
+    }
+
+    /**
+     * A run that a message about its subject may cancel.
+     *
+     * @param number rises with each such run of the shard
+     * @param failedAt when it has failed; null while it is open
+     */
+    @ApiStatus.Internal
+    record Cancellable(
+            String run,
+            String rule,
+            String subject,
+            long number,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Instant failedAt)
+            implements FlowRow {
+        @Override
+        public String name() {
+            return "cancellable " + run;
+        }
+    }
+
+    /** A command whose sender was cancelled, until its run has been found. */
+    @ApiStatus.Internal
+    record UnwantedCommand(GateSignal.CancelCommand signal) implements FlowRow {
+        @Override
+        public String name() {
+            return "command " + signal.message();
         }
     }
 }

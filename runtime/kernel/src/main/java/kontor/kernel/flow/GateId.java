@@ -7,6 +7,7 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,13 @@ public record GateId(String scope, String name, String key) {
     /** The turn of a rule for a key. */
     public static GateId turn(Model model, String rule, String key) {
         return new GateId(model.firstNameOf(rule), TURN, text(key));
+    }
+
+    /** The scope of a rule's turn. */
+    @ApiStatus.Internal
+    public static String scopeOfTurn(Model model, RuleModel rule) {
+        var group = rule.flow().openRuns().turnGroup();
+        return group == null ? model.firstNameOf(rule.name()) : "exclusive " + group;
     }
 
     /** The scope of a rule's limits. */

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = GateSignal.Visit.class, name = "visit"),
     @JsonSubTypes.Type(value = GateSignal.Visited.class, name = "visited"),
     @JsonSubTypes.Type(value = GateSignal.AwaitsParent.class, name = "held"),
+    @JsonSubTypes.Type(value = GateSignal.Cancel.class, name = "cancel"),
+    @JsonSubTypes.Type(value = GateSignal.CancelCommand.class, name = "cancelCommand"),
     @JsonSubTypes.Type(value = GateSignal.Supersede.class, name = "supersede"),
     @JsonSubTypes.Type(value = GateSignal.Settle.class, name = "settle")
 })
@@ -171,6 +173,18 @@ public sealed interface GateSignal {
     @ApiStatus.Internal
     record AwaitsParent(String run, String child, int shard, int step, boolean retried) implements InBatch {}
 
+    /**
+     * To a run: a message has cancelled it, or the run that has sent its command.
+     *
+     * @param mayHaveEnded whether it has to be read first
+     */
+    @ApiStatus.Internal
+    record Cancel(String run, OperationRecord operation, boolean mayHaveEnded) implements InBatch {}
+
+    /** To the shard of a command, behind that command: the run that waits for its answer was cancelled. */
+    @ApiStatus.Internal
+    record CancelCommand(String message, OperationRecord operation) implements GateSignal {}
+
     /** The run that executes a batch. {@code generation} is its place in the list, which rises when the batch is handed on. */
     record Leader(String run, int shard, int generation) {}
 
@@ -188,7 +202,7 @@ public sealed interface GateSignal {
             case Admit admit -> bytes(admit.batch());
             case Inherit inherit -> bytes(inherit.heirs()) + WriteSizes.step(inherit.step());
             case Relay relay -> bytes(relay.heirs());
-            case Visit _, Visited _ -> 400;
+            case Visit _, Visited _, Cancel _, CancelCommand _ -> 400;
             case AwaitsParent _, Leave _, Absorb _, Requeue _, Yield _, Follow _, Supersede _, Settle _ -> 200;
         };
     }

@@ -59,6 +59,7 @@ public record Pass(
      * @param start how its previous attempt ended
      * @param throttled whether an attempt starts, rather than continues after a sleep or wait
      * @param exclusive the rule's option, which is used only if the rule is gone
+     * @param entry how a new run comes to its exclusive turn; null if it simply queues. Internal to the runtime
      */
     public record Terms(
             String lane,
@@ -66,7 +67,30 @@ public record Pass(
             GateRequest.@Nullable Item item,
             String start,
             boolean throttled,
-            boolean exclusive) {}
+            boolean exclusive,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Entry entry) {
+        /** Creates the terms of a run that simply queues. */
+        public Terms(
+                String lane,
+                int priority,
+                GateRequest.@Nullable Item item,
+                String start,
+                boolean throttled,
+                boolean exclusive) {
+            this(lane, priority, item, start, throttled, exclusive, null);
+        }
+    }
+
+    /** A special way to an exclusive turn. */
+    @ApiStatus.Internal
+    public enum Entry {
+        /** It waits until it has the turn, or until the run that has it receives its message. */
+        JOINS,
+        /** It continues the run that has the turn, and goes before all others. */
+        CONTINUES
+    }
 
     /** Returns the pass of a run that has the first {@code held} permits of its route, and needs the others. */
     public static Pass queued(RunRecord run, List<Stage> route, int held, Terms terms) {
@@ -105,9 +129,16 @@ public record Pass(
     /** The request for the next gate. */
     public GateRequest request(int shard) {
         var stage = route.get(held);
-        // Turns go strictly by arrival.
+        // Turns go strictly by arrival, except that a continuation takes the place of its predecessor.
         return stage.gate().isTurn()
-                ? new GateRequest(stage, run, shard, rule, "", 0, terms.item())
+                ? new GateRequest(
+                        stage,
+                        run,
+                        shard,
+                        rule,
+                        "",
+                        terms.entry() == Entry.CONTINUES ? 1 : 0,
+                        terms.entry() == null ? terms.item() : null)
                 : new GateRequest(stage, run, shard, rule, terms.lane(), terms.priority(), null);
     }
 

@@ -26,7 +26,7 @@ public final class Routes {
     }
 
     public static Stage turn(Model model, RuleModel rule, RunKeys keys) {
-        var gate = GateId.turn(model, rule.name(), keys.key(GateId.TURN));
+        var gate = new GateId(GateId.scopeOfTurn(model, rule), GateId.TURN, GateId.text(keys.key(GateId.TURN)));
         return new Stage(gate, rule.options().parallel() ? Integer.MAX_VALUE : 1, null);
     }
 
@@ -63,9 +63,9 @@ public final class Routes {
                 : limits.getFirst().gate().key();
     }
 
-    /** Returns a new run's message for the gate that debounces or batches it; null if the rule does neither. */
+    /** Returns a new run's message for the gate that debounces or batches it, or at which it may join a run; otherwise null. */
     public static GateRequest.@Nullable Item item(RuleModel rule, Message message) {
-        if (rule.flow().collect() == null) {
+        if (rule.flow().collect() == null && !rule.flow().openRuns().areJoined()) {
             return null;
         }
         long bytes = OVERHEAD + Sizes.of(message.data()) + Sizes.ofText(message.source()) + Sizes.ofText(message.id());

@@ -24,6 +24,8 @@ final class Bodies {
     private static final Set<String> TYPES = Set.of(
             "kontor/sdk/Lambdas$StepBody",
             "kontor/sdk/Lambdas$StepTask",
+            "kontor/sdk/Lambdas$LongStepBody",
+            "kontor/sdk/Lambdas$LongStepTask",
             "kontor/sdk/Lambdas$SqlBody",
             "kontor/sdk/Lambdas$SqlTask",
             OPENER);

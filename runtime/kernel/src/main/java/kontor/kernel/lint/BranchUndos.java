@@ -102,7 +102,7 @@ final class BranchUndos {
         @Override
         public Object call(InvokeInstruction instruction, List<Object> arguments, int line) {
             var call = MethodKey.of(instruction);
-            if (SdkCalls.branches(call) && !isChosen(call, arguments) && hasUndo(arguments.getLast())) {
+            if (SdkCalls.choosesUndo(call) && !isChosen(call, arguments) && hasUndo(arguments.getLast())) {
                 warnings.add(new Caveat(
                         warning(call.name(), new Frame(method, line, null, false, 0)),
                         call.name().equals("each") ? null : Rule.Guarantee.UNDO_BRANCHES));

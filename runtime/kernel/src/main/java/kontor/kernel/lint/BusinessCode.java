@@ -312,7 +312,10 @@ public final class BusinessCode {
 
     /** A rule's effects. */
     public List<Flow.Does> does(RuleModel rule) {
-        return facts.of(rule).does();
+        var cancellations = rule.flow().openRuns().cancelledBy().stream().map(type -> new Flow.Does("waits", type));
+        return Stream.concat(facts.of(rule).does().stream(), cancellations)
+                .distinct()
+                .toList();
     }
 
     /** The nouns and verbs that a rule's code names. */

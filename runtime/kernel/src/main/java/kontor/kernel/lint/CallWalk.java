@@ -27,7 +27,7 @@ final class CallWalk {
 
     private static final Pattern WORD =
             Pattern.compile("kontor/sdk/(Do\\.(send|next|now|in|ago|sleep|sleepUntil|each|all"
-                    + "|first|undo|newId|step)|(Db|Ai|Api|Users|api/\\w+Api)\\.\\w+)");
+                    + "|first|select|scope|together|continueAs|undo|newId|step)|(Db|Ai|Api|Users|api/\\w+Api)\\.\\w+)");
 
     /** The words that record no step, so that the lambda of a transaction may use them. */
     private static final Set<String> UNRECORDED = Set.of("now", "in", "ago", "newId");

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class CleanupScan {
     private static final Pattern VERB = Pattern.compile(
-            "kontor/sdk/(Do\\.(send|sleep|sleepUntil|next|each|all|first|undo)|AiAgent\\.ask|(Db|Ai|Api|Users|api/\\w+Api)\\.\\w+)");
+            "kontor/sdk/(Do\\.(send|sleep|sleepUntil|next|each|all|first|select|scope|together|continueAs|undo)|AiAgent\\.ask|(Db|Ai|Api|Users|api/\\w+Api)\\.\\w+)");
 
     private final ReachableCode code;
     private final List<ExceptionCatch> handlers;

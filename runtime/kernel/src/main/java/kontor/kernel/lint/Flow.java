@@ -121,8 +121,8 @@ public final class Flow {
     private void call(String owner, String name) {
         if (owner.equals(DO)) {
             switch (name) {
-                case "send" -> verb("sends");
-                case "next" -> verb("waits");
+                case "send", "continueAs" -> verb("sends");
+                case "next", "upon", "unless" -> verb("waits");
                 case "each" -> noun();
                 default -> {
                     // Takes no word.
@@ -137,6 +137,8 @@ public final class Flow {
             var other = noun();
             var first = loaded.isEmpty() ? "" : loaded.pop();
             loaded.push(first + ".by." + other);
+        } else if (owner.equals("kontor/sdk/Unless") && name.equals("or")) {
+            verb("waits");
         } else if (owner.equals("kontor/sdk/AiAgent")) {
             agent(name);
         } else {

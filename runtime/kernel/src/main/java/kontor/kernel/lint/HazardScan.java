@@ -250,6 +250,9 @@ final class HazardScan {
                 nexts += call.name().startsWith("sleep") ? 0 : 1;
                 found.places().putIfAbsent(Kind.WAITS, place());
                 course.interrupted(place());
+                if (call.descriptor().endsWith("/SelectCase;")) {
+                    given.forEach(this::execute);
+                }
             } else if (SdkCalls.callsOutside(call) || SdkCalls.sends(call)) {
                 given.forEach(lambda -> lambda.bodies().forEach(HazardScan.this::follow));
                 effect();
@@ -305,6 +308,7 @@ final class HazardScan {
             }
             boolean isFirst = call.name().equals("first");
             if (undos > undosBefore
+                    && SdkCalls.choosesUndo(call)
                     && (isFirst || limitsBranches || !body.exceptionHandlers().isEmpty())) {
                 course.pending.putIfAbsent(Kind.EFFECT_AFTER_STOPPED_UNDO, place());
             }

@@ -13,7 +13,7 @@ import kontor.kernel.model.RuleModel;
 
 /** Finds the types that each rule may wait for. Retention relies on it. */
 final class RuleWaits {
-    private static final Set<String> WAITING = Set.of("next", "unless", "or");
+    private static final Set<String> WAITING = Set.of("next", "upon", "unless", "or");
 
     private final Set<String> awaited;
     private final Wires wires;

@@ -18,6 +18,8 @@ final class SdkCalls {
             "kontor/sdk/Do.sleep",
             "kontor/sdk/Do.sleepUntil",
             "kontor/sdk/Do.next",
+            "kontor/sdk/Do.upon",
+            "kontor/sdk/Do.after",
             "kontor/sdk/Users.decide",
             "kontor/sdk/builtin/CheckoutLink.outcome");
 
@@ -29,7 +31,7 @@ final class SdkCalls {
             "kontor/sdk/AiAgent.ask");
 
     private static final Set<String> TIMES = Set.of("now", "in", "ago");
-    private static final Set<String> BRANCHING = Set.of("all", "first", "each");
+    private static final Set<String> BRANCHING = Set.of("all", "first", "each", "together", "scope");
 
     private SdkCalls() {}
 
@@ -56,6 +58,11 @@ final class SdkCalls {
 
     static boolean branches(MethodKey call) {
         return call.owner().equals(DO) && BRANCHING.contains(call.name());
+    }
+
+    /** Whether it starts branches or rows whose compensation depends on its options and on the edition. */
+    static boolean choosesUndo(MethodKey call) {
+        return branches(call) && !call.name().equals("together") && !call.name().equals("scope");
     }
 
     /** Whether it waits for a command, for branches or for rows. */

@@ -33,7 +33,7 @@ final class WaitScan implements Operands.Interpreter {
     private @Nullable Field<?, ?> last;
     private boolean uncertain;
 
-    /** A call of {@code next} or {@code unless} whose message is known. */
+    /** A call of {@code next}, {@code upon} or {@code unless} whose message is known. */
     record Wait(String type, List<String> fields, int line) {}
 
     /** Any such call. Its type is null if it is unknown. */
@@ -122,7 +122,7 @@ final class WaitScan implements Operands.Interpreter {
         var result = call.typeSymbol().returnType().descriptorString();
         var owner = call.owner().asInternalName();
         switch (owner + "." + call.name().stringValue()) {
-            case "kontor/sdk/Do.next", "kontor/sdk/Do.unless" ->
+            case "kontor/sdk/Do.next", "kontor/sdk/Do.upon", "kontor/sdk/Do.unless" ->
                 note(arguments.get(0), arguments.get(1), filter(call, arguments), line);
             case "kontor/sdk/Unless.or" -> note(arguments.get(1), arguments.get(2), Filter.SAFE, line);
             case WORDS + "WaitFilter.keepingOthers", WORDS + "WaitFilter.droppingOthers" -> {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
 import kontor.kernel.model.Json;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +102,12 @@ public record Message(
     /** Returns a copy that was accepted at this time. */
     public Message acceptedAt(Instant now) {
         return new Message(id, source, type, subject, time, now, data, hash, cause, depth, replyTo);
+    }
+
+    /** Returns a copy with another subject. */
+    @ApiStatus.Internal
+    public Message about(String other) {
+        return new Message(id, source, type, other, time, accepted, data, hash, cause, depth, replyTo);
     }
 
     /** Returns a copy with an empty payload. */

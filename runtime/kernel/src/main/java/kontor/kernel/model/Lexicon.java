@@ -58,7 +58,7 @@ public final class Lexicon {
     }
 
     /** Returns a message type's name in this release. */
-    String currentName(String type) {
+    public String currentName(String type) {
         return typeAliases.getOrDefault(type, type);
     }
 

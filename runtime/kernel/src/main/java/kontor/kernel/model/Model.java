@@ -40,6 +40,7 @@ public final class Model {
     private final Lexicon lexicon;
     private final PersonalData personal;
     private final Set<String> awaited = new TreeSet<>();
+    private final Set<String> cancelling = new HashSet<>();
     private final Map<String, List<String>> watched = new HashMap<>();
 
     private final Map<String, String> ruleAliases;
@@ -75,6 +76,7 @@ public final class Model {
                 .toList();
         deployment.awaited().forEach(type -> awaited.addAll(lineage.spellings(type)));
         this.nouns.values().forEach(this::watch);
+        rules.values().forEach(rule -> cancelling.addAll(rule.flow().openRuns().cancelledBy()));
         byType = listenersByType(verbs.keySet());
         this.ruleAliases =
                 Lexicon.aliases(rules.keySet(), name -> lineage.part(name).names());
@@ -196,7 +198,9 @@ public final class Model {
     @ApiStatus.Internal
     public Guarantees guaranteesOf(RuleModel rule) {
         var own = rule.options().guarantees();
-        return !own.movesTimeAfterWaits() && analysis.mayReadTimeAfterWait(rule.name())
+        return !own.movesTimeAfterWaits()
+                        && (!rule.flow().openRuns().cancelledBy().isEmpty()
+                                || analysis.mayReadTimeAfterWait(rule.name()))
                 ? own.withTimeAfterWaits()
                 : own;
     }
@@ -393,9 +397,24 @@ public final class Model {
         return known != null ? known : listeners(type);
     }
 
-    /** Returns whether any rule listens to messages of this type. */
+    /** Returns whether any rule listens to messages of this type, or is cancelled by them. */
     public boolean isHeard(String type) {
-        return !rulesFor(type).isEmpty();
+        return !rulesFor(type).isEmpty() || cancels(type);
+    }
+
+    /** Whether messages of this type cancel the runs of some rule. */
+    @ApiStatus.Internal
+    public boolean cancels(String type) {
+        return !cancelling.isEmpty() && cancelling.contains(lexicon.currentName(type));
+    }
+
+    /** Whether the messages of this type get the stamps of their own shard, so that those of a subject are stamped in the order of the log. */
+    @ApiStatus.Internal
+    public boolean stampsInOrder(String type) {
+        return verb(type) instanceof VerbModel verb
+                && verb.external()
+                && rulesFor(type).stream()
+                        .allMatch(rule -> rule.flow().openRuns().areJoined());
     }
 
     /** Returns the rule that carries out a command or action, or null if none does. */

@@ -27,6 +27,7 @@ import kontor.sdk.spi.Code;
 import kontor.sdk.spi.EagerResource;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Event;
+import kontor.sdk.words.FailedRun;
 import kontor.sdk.words.Index;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Trigger;
@@ -111,6 +112,7 @@ public final class ModelBuilder {
         builder.forwarding();
         builder.check();
         FlowControls.requireSameInGroups(builder.rules.values());
+        builder.rules.values().forEach(rule -> FlowControls.requireSubjects(rule, builder.verbs::get));
         var alone = new Deployment("", 0, builder.lineage, Map.of(), Set.of());
         var model = new Model(
                 builder.nouns,
@@ -298,7 +300,19 @@ public final class ModelBuilder {
         }
         var model = switch (rule) {
             case Rule.On<?> on -> {
-                trigger(on);
+                trigger(on.source());
+                on.flow().cancellations().forEach(this::trigger);
+                if (on.source() instanceof Event<?> event && event.payload() == FailedRun.class) {
+                    verbs.put(
+                            FailedRun.TYPE,
+                            new VerbModel(
+                                    FailedRun.TYPE,
+                                    VerbModel.Kind.EVENT,
+                                    Shapes.struct(FailedRun.class),
+                                    "id",
+                                    null,
+                                    false));
+                }
                 yield RuleBodies.on(name, business, edition, on, fingerprint.apply(name, on.lambda()));
             }
             case Rule.Every every ->
@@ -311,8 +325,8 @@ public final class ModelBuilder {
         }
     }
 
-    private void trigger(Rule.On<?> on) {
-        if (!(on.source() instanceof Trigger<?> trigger)) {
+    private void trigger(Object word) {
+        if (!(word instanceof Trigger<?> trigger)) {
             return;
         }
         var noun = nouns.get(trigger.noun().name());

@@ -123,7 +123,11 @@ public record RuleModel(
     /** Whether its options say in which order it handles a subject's messages. */
     @ApiStatus.Internal
     public boolean hasOwnOrder() {
-        return options.parallel() || flow.collect() != null || flow.turnKey() != null || isThrottled();
+        return options.parallel()
+                || flow.collect() != null
+                || flow.turnKey() != null
+                || flow.openRuns().areJoined()
+                || isThrottled();
     }
 
     @ApiStatus.Internal

@@ -24,6 +24,7 @@ import kontor.kernel.model.Erased;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.WaitKey;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -107,7 +108,7 @@ public final class RunPersons {
             case PAYLOADS -> seePayloads(step.target(), value);
             case REPLY -> seeAnswer(step.target(), value);
             case BRANCH -> seeQuotations(value);
-            case MESSAGE -> seeMatch(step.target(), value);
+            case MESSAGE -> seeMatch(WaitKey.typeOf(step.target(), step.request(), value), value);
             case OWN, VALUE -> {}
             case null -> {}
         }
@@ -158,7 +159,7 @@ public final class RunPersons {
     }
 
     private void seeMatch(String type, JsonNode match) {
-        var payload = match.has("data") && !match.has("which") ? data.ofPayload(type) : null;
+        var payload = match.has("data") ? data.ofPayload(type) : null;
         if (payload != null) {
             var accepted = Instant.parse(match.get("accepted").asText());
             payload.forEach(match.get("data"), Persons.anonymous(match.get("id").asText(), accepted), this::declared);

@@ -72,6 +72,15 @@ public interface Gateway {
         return tickNow(rule);
     }
 
+    /**
+     * Runs a schedule's rule for one of its past times. If that time has had a run, it answers with that one, as a duplicate.
+     *
+     * @param mayRepeat whether it also does so if retention may have deleted that run
+     */
+    default CompletionStage<Admitted> backfill(String rule, Instant tick, boolean mayRepeat, @Nullable String by) {
+        throw new UnsupportedOperationException(getClass().getName() + " runs no schedule for a past time");
+    }
+
     /** Pauses or resumes a schedule. Fails with KON-1404 if no {@code every} rule has the name. */
     CompletionStage<Void> pause(String rule, boolean paused);
 

@@ -33,6 +33,10 @@ public final class Branches {
     public static final Refused NOT_NEEDED = new Refused(
             Code.BRANCH_STOPPED, "another branch was first, or the time was over; this one was stopped and undone");
 
+    /** The member of a branch's result which says that it stays in effect if its parent has not waited for it. */
+    @ApiStatus.Internal
+    public static final String LEFT = "left";
+
     private static final String STOPPER = "run ";
 
     private Branches() {}
@@ -41,7 +45,8 @@ public final class Branches {
     public enum Stop {
         FIRST_RESULT,
         TIMEOUT,
-        RESULTS_TOO_LARGE
+        RESULTS_TOO_LARGE,
+        FAILURE
     }
 
     /** Whether a step starts branches. */

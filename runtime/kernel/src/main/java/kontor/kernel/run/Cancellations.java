@@ -1,12 +1,16 @@
 package kontor.kernel.run;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.OperationRecord.Undoing;
 import kontor.sdk.spi.Code;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a cancelled run compensates. It does if the last operator who cancelled it asked for that, or if no operator did and
@@ -20,7 +24,31 @@ public final class Cancellations {
     private static final Refused WITH_PARENT =
             new Refused(Code.BRANCH_STOPPED, "its parent was compensated, and this run with it");
 
+    private static final String BY_MESSAGE = "message ";
+    private static final String BY_SCOPE = " (scope)";
+
     private Cancellations() {}
+
+    /** Returns the cancellation that a message of a rule's {@code cancelOn} makes. */
+    public static OperationRecord byMessage(Message message, Instant now) {
+        return new OperationRecord(Operation.UNDO, BY_MESSAGE + message.type(), now);
+    }
+
+    /** Returns the name under which a run stops the body of a scope. */
+    public static String ofScope(String stopper) {
+        return stopper + BY_SCOPE;
+    }
+
+    /** Returns who has cancelled a run together with its commands; null if nobody has. An operator leaves them to finish. */
+    public static @Nullable String ofCommands(RunRecord run) {
+        return !wantUndo(run)
+                ? null
+                : run.pendingCancellations().stream()
+                        .flatMap(one -> Stream.ofNullable(one.by()))
+                        .filter(by -> by.startsWith(BY_MESSAGE) || by.endsWith(BY_SCOPE))
+                        .findFirst()
+                        .orElse(null);
+    }
 
     private static List<OperationRecord> ofOperators(RunRecord run) {
         return run.pendingCancellations().stream()

@@ -51,6 +51,7 @@ import kontor.kernel.run.step.ReservedReads;
 import kontor.kernel.run.step.Roster;
 import kontor.kernel.run.step.SqlSteps;
 import kontor.kernel.run.step.WaitingInput;
+import kontor.kernel.schedule.Cron;
 import kontor.kernel.webhook.ForwardRule;
 import kontor.kernel.where.Filters;
 import kontor.sdk.Allowance;
@@ -61,6 +62,8 @@ import kontor.sdk.Found;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Body;
+import kontor.sdk.Lambdas.Computation;
+import kontor.sdk.Lambdas.LongStepBody;
 import kontor.sdk.Lambdas.SqlBody;
 import kontor.sdk.Lambdas.StepBody;
 import kontor.sdk.Lambdas.Task;
@@ -87,8 +90,11 @@ import kontor.sdk.words.CompletedBranches;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Event;
 import kontor.sdk.words.Field;
+import kontor.sdk.words.Heartbeat;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.NumberField;
+import kontor.sdk.words.Schedule;
+import kontor.sdk.words.SelectCase;
 import kontor.sdk.words.Sort;
 import kontor.sdk.words.Verb;
 import kontor.sdk.words.Where;
@@ -108,6 +114,7 @@ public final class KernelRun implements Run {
     private final RunHost host;
     private final Steps steps;
     private final MessageSteps messages;
+    private final WaitCases cases;
     private final WaitSteps waits;
     private final EntitySteps entities;
     private final CheckedWrites writes;
@@ -128,7 +135,8 @@ public final class KernelRun implements Run {
         steps.beforeEachRead(reserved::beforeRead);
         this.entities = new EntitySteps(ticket, rule, host, steps, reserved);
         this.writes = new CheckedWrites(ticket, rule, host, steps, entities, reserved);
-        this.waits = new WaitSteps(ticket, host, steps, writes);
+        this.cases = new WaitCases(ticket, host, steps);
+        this.waits = new WaitSteps(ticket, host, steps, cases, writes);
         this.models = new ModelSteps(host, steps);
         this.queries = new QuerySteps(host, steps);
         this.own = new OwnSteps(rule, host, steps);
@@ -268,6 +276,27 @@ public final class KernelRun implements Run {
     }
 
     @Override
+    public Instant after(Instant start, Schedule schedule) {
+        var request = Json.object().put("from", start.toString()).put("cron", schedule.cron());
+        var end = steps.read(StepKind.CALENDAR, schedule.zone().getId(), request, _ -> nextTick(schedule, start));
+        return Instant.parse(Values.done(end).asText());
+    }
+
+    // The expression may be a customer's, so a mistake in it is an answer.
+    private static Outcome nextTick(Schedule schedule, Instant start) {
+        try {
+            return Cron.of(schedule.cron(), schedule.zone())
+                    .next(start)
+                    .<Outcome>map(tick -> new Outcome.Done(Json.of(tick)))
+                    .orElseGet(() -> new Outcome.Refused(
+                            Code.INVALID_SCHEDULE,
+                            "'" + schedule.cron() + "' never fires: none of its months has such a day"));
+        } catch (KontorException e) {
+            return new Outcome.Refused(Code.INVALID_SCHEDULE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
     public String newId() {
         return steps.newId("id");
     }
@@ -384,7 +413,38 @@ public final class KernelRun implements Run {
             @Nullable Test<P> test,
             @Nullable Duration timeout,
             Unless unless) {
-        return waits.next(event, conditions, test, timeout == null ? null : steps.deadline(timeout), unless);
+        return waits.next(event, conditions, test, limitOf(timeout), unless);
+    }
+
+    private WaitSteps.@Nullable Limit limitOf(@Nullable Duration timeout) {
+        return timeout == null ? null : new WaitSteps.Limit(steps.deadline(timeout), false);
+    }
+
+    @Override
+    public <P> Optional<P> nextBy(
+            Awaitable<P> event, Condition<?> condition, @Nullable Test<P> test, Instant deadline, Unless unless) {
+        return waits.next(event, List.of(condition), test, WaitSteps.Limit.at(deadline), unless);
+    }
+
+    @Override
+    public <R extends @Nullable Object> R select(List<SelectCase<? extends R>> given) {
+        return new SelectSteps(host, steps, cases, waits).select(given);
+    }
+
+    @Override
+    public boolean scope(Unless unless, @Nullable Duration timeout, @Nullable Instant deadline, Task body) {
+        return new ScopeSteps(ticket, host, steps, cases, waits, branches())
+                .scope(unless, deadline == null ? limitOf(timeout) : WaitSteps.Limit.at(deadline), body);
+    }
+
+    @Override
+    public List<?> together(List<Class<?>> types, List<Computation<?>> bodies) {
+        return branches().together(types, bodies);
+    }
+
+    @Override
+    public <P> void continueAs(Verb<P> verb, P payload) {
+        messages.continueAs(verb, payload);
     }
 
     @Override
@@ -545,6 +605,14 @@ public final class KernelRun implements Run {
     public <T extends @Nullable Object> T step(String name, StepPolicy policy, Class<T> type, StepBody<T> body) {
         OwnCode.Work work = attempt -> attempt.stored(body.run(attempt.key()));
         return own.take(new OwnStep(StepKind.STEP, name, policy, type), body, work, type);
+    }
+
+    @Override
+    public <T extends @Nullable Object> T longStep(
+            String name, Heartbeat options, Class<T> type, LongStepBody<T> body) {
+        OwnCode.Work work = attempt -> attempt.stored(body.run(attempt.key(), attempt.progress()));
+        var policy = new StepPolicy(options.timeout(), options.retry());
+        return own.take(new OwnStep(StepKind.STEP, name, policy, type, options.interval()), body, work, type);
     }
 
     @Override

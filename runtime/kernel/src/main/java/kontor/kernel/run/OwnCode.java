@@ -50,6 +50,7 @@ public final class OwnCode extends InsideStep {
     private final FileAccess files;
     private final Instant began;
     private final AtomicBoolean doubt = new AtomicBoolean();
+    private final StepProgress progress;
     private Consumer<Runnable> stopper = Runnable::run;
     private volatile boolean interrupted;
 
@@ -77,6 +78,35 @@ public final class OwnCode extends InsideStep {
         this.code = code;
         this.key = key;
         this.timeout = timeout;
+        this.progress = new StepProgress(step.title(), this::position, this::isInterrupted);
+    }
+
+    private JsonNode position(@Nullable Object value) {
+        var asResult =
+                new OwnStep(step.kind(), step.name(), step.policy(), value == null ? Object.class : value.getClass());
+        return SecretParts.without(
+                asResult.type(), StepResults.stored(value, asResult, json -> secrets.foundIn(json, secretsRead)));
+    }
+
+    /** What the body of a long step reports to. */
+    @ApiStatus.Internal
+    public StepProgress progress() {
+        return progress;
+    }
+
+    /** How often the body must report; null if it does not. */
+    @ApiStatus.Internal
+    public @Nullable Duration heartbeat() {
+        return step.heartbeat();
+    }
+
+    /** Returns the ending of an attempt that the host has interrupted because it no longer reports. */
+    @ApiStatus.Internal
+    public Ending silent() {
+        return new Ending.Failed(
+                Code.HEARTBEAT_STOPPED.id(),
+                title() + " has sent no heartbeat for " + step.heartbeat()
+                        + ", and was interrupted. Call progress.save(...) or progress.beat() more often, or allow more time");
     }
 
     /** The work of a kind of step. It returns what {@link #stored} has made of its result, in this attempt or an earlier one. */

@@ -3,9 +3,7 @@ package kontor.kernel.run;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import kontor.kernel.message.Message;
@@ -66,11 +64,11 @@ final class RivalBranches {
                 || !host.hasStore()
                 || journal.recordedAt(journal.next()) != null
                 || journal.compensations().isCompensating()
-                || acceptedOf(found).isAfter(call.startedAt().plus(SKEW))) {
+                || WaitKey.acceptedOf(found).isAfter(call.startedAt().plus(SKEW))) {
             return;
         }
         for (int looks = 1; !host.isStopping() && !ticket.run().isCancelling(); looks++) {
-            var claim = strongestClaim(call, acceptedOf(found));
+            var claim = strongestClaim(call, WaitKey.acceptedOf(found));
             boolean mayExpire = claim == Claim.BRIEF
                     || (claim == Claim.PENDING
                             && host.clock().isAfter(call.startedAt().plus(OUTAGE)));
@@ -129,7 +127,7 @@ final class RivalBranches {
         if (!(wait.outcome() instanceof Done(var found))) {
             return !run.state().ended() && hasEarlierMatch(wait, taken, before) ? Claim.EARLIER : Claim.NONE;
         }
-        if (found.isNull() || !acceptedOf(found).isBefore(before)) {
+        if (found.isNull() || !WaitKey.acceptedOf(found).isBefore(before)) {
             return Claim.NONE;
         }
         if (run.state() == RunState.COMPLETED || run.awaitsParent()) {
@@ -146,17 +144,12 @@ final class RivalBranches {
 
     // Its own search may not have ended yet.
     private boolean hasEarlierMatch(StepRecord wait, List<StepRecord> taken, Instant before) {
-        var wanted = new ArrayList<Map.Entry<String, JsonNode>>(List.of(Map.entry(wait.target(), wait.request())));
-        wait.request()
-                .path(WaitKey.UNLESS)
-                .forEach(one -> wanted.add(Map.entry(one.get("type").asText(), one)));
-        for (var one : wanted) {
-            var where = new TreeMap<>(WaitKey.where(one.getValue()));
-            var seen = steps.seen()
-            .new Wait(one.getKey(), where, steps.levels().origin().accepted());
+        for (var one : WaitKey.casesOf(wait)) {
+            var where = new TreeMap<>(one.where());
+            var seen = steps.waitFor(one.type(), where);
             for (var step : taken) {
                 if (StepKind.NEXT.is(step) && step.outcome() instanceof Done(var found) && !found.isNull()) {
-                    seen.passOver(found.get("id").asText(), acceptedOf(found));
+                    seen.passOver(found.get("id").asText(), WaitKey.acceptedOf(found));
                 }
             }
             var position = seen.position();
@@ -167,7 +160,7 @@ final class RivalBranches {
                             ticket.run().shard(),
                             Wanted.of(where, position.seen()),
                             position.since(),
-                            one.getKey()));
+                            one.type()));
             if (host.await(match)
                     .filter(message -> message.accepted().isBefore(before))
                     .isPresent()) {
@@ -175,9 +168,5 @@ final class RivalBranches {
             }
         }
         return false;
-    }
-
-    private static Instant acceptedOf(JsonNode found) {
-        return Instant.parse(found.get("accepted").asText());
     }
 }

@@ -201,13 +201,19 @@ public interface RunHost {
         return Precedent.NONE;
     }
 
-    /** A run's progress since its last record: its steps, the messages that they sent, and the code that it has chosen. */
+    /** A run's progress since its last record: its steps, the messages that they sent, the code that it has chosen, and the ids of the messages that an exclusive run has received. */
     record Progress(
             List<StepRecord> steps,
             List<Outgoing> sends,
-            @Nullable Choice choice) {
+            @Nullable Choice choice,
+            List<String> received) {
         /** No steps and no sends. */
         public static final Progress NONE = new Progress(List.of(), List.of());
+
+        /** The progress of a run that has received nothing. */
+        public Progress(List<StepRecord> steps, List<Outgoing> sends, @Nullable Choice choice) {
+            this(steps, sends, choice, List.of());
+        }
 
         /** The progress of a run that keeps its code. */
         public Progress(List<StepRecord> steps, List<Outgoing> sends) {

@@ -61,6 +61,10 @@ public enum StepKind {
     NEXT("next", Request.WAITS, Answer.MESSAGE, Repeated.NEVER, Shown.AS_TARGET),
     /** Looks for a message that ends a sleep whose time was already over. */
     ARRIVED("arrived", Request.VALUE, Answer.MESSAGE, Repeated.NEVER, Shown.AS_TARGET),
+    /** Sends the message that continues the run. Its answer says which messages the run has seen. */
+    CONTINUE("continueAs", Request.MESSAGE, Answer.OWN, Repeated.NEVER, Shown.AS_TARGET),
+    /** The first step of a run that has a {@linkplain Handover predecessor}. The shard records it. */
+    INHERITED("inherited", Request.OWN, Answer.OWN, Repeated.NEVER, Shown.AS_RULE),
     /** Waits for the runs of the actions and events that an agent has sent. */
     SETTLED("settled", Request.OWN, Answer.OWN, Repeated.ALWAYS, Shown.AS_RULE),
     /** Lists the messages of a batch. */
@@ -256,7 +260,7 @@ public enum StepKind {
     public boolean hasEffect() {
         return repeated == Repeated.IF_REFUSED
                 || switch (this) {
-                    case WRITE, FORGET, EACH, ALL, FIRST, SEND, ASK -> true;
+                    case WRITE, FORGET, EACH, ALL, FIRST, SEND, ASK, CONTINUE -> true;
                     default -> false;
                 };
     }

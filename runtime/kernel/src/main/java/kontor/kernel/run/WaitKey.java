@@ -1,9 +1,12 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kontor.kernel.Names;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
@@ -70,6 +73,49 @@ public record WaitKey(int step, int which, int count) {
             found.put(DECIDED_BY, message.cause().by());
         }
         return (which == 0 ? found : found.put("which", which)).set("data", message.data());
+    }
+
+    /** A type of message that a step waits for, with its conditions. */
+    @ApiStatus.Internal
+    public record Awaited(String type, Map<String, String> where) {}
+
+    /** Returns all that a wait's step waits for, in the order of its cases. */
+    @ApiStatus.Internal
+    public static List<Awaited> casesOf(StepRecord wait) {
+        return Stream.concat(
+                        Stream.of(new Awaited(wait.target(), where(wait.request()))),
+                        wait.request()
+                                .path(UNLESS)
+                                .valueStream()
+                                .map(other -> new Awaited(other.path("type").asText(), where(other))))
+                .toList();
+    }
+
+    /** Returns the place among its step's cases of the one that has matched. */
+    @ApiStatus.Internal
+    public static int whichOf(JsonNode outcome) {
+        return outcome.path("which").asInt();
+    }
+
+    /** Returns the type of the message with which a step has ended, or else that of its first case. */
+    @ApiStatus.Internal
+    public static String typeOf(String target, JsonNode request, JsonNode outcome) {
+        return whichOf(outcome) == 0
+                ? target
+                : request.path(UNLESS).path(whichOf(outcome) - 1).path("type").asText();
+    }
+
+    /** Whether a step has waited for the end of a task first, or has ended with one. */
+    @ApiStatus.Internal
+    public static boolean isAboutTask(String target, JsonNode request, JsonNode outcome) {
+        return target.equals(Names.TASK_COMPLETED)
+                || typeOf(target, request, outcome).equals(Names.TASK_COMPLETED);
+    }
+
+    /** Returns the stamp of the message with which a step has ended. */
+    @ApiStatus.Internal
+    public static Instant acceptedOf(JsonNode outcome) {
+        return Instant.parse(outcome.get("accepted").asText());
     }
 
     /** Returns the conditions in the recorded request of a wait. */

@@ -13,6 +13,7 @@ import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.TransactionMove;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
@@ -161,6 +162,14 @@ public sealed interface ShardCommand {
     /** The answer to {@link Effect.FindWaits}. */
     @ApiStatus.Internal
     record WaitsFound(Effect.FindWaits asked, List<Store.Waiting> waits) implements ShardCommand {}
+
+    /** A long step has saved its progress. Its run goes on without an answer. */
+    @ApiStatus.Internal
+    record Saved(String run, long token, StepRecord step) implements ShardCommand {}
+
+    /** Run a schedule's rule for one of its past times, unless that has had a run. */
+    @ApiStatus.Internal
+    record Backfill(String rule, Instant tick, @Nullable String by, Object waiter) implements ShardCommand {}
 
     /** Run a schedule's rule now. */
     record TickNow(String rule, @Nullable String by, Object waiter) implements ShardCommand {

@@ -180,6 +180,7 @@ public final class ShardDriver {
             case ShardCommand.Operate operate -> operate.waiter();
             case ShardCommand.OperateRun operate -> operate.waiter();
             case ShardCommand.TickNow tick -> tick.waiter();
+            case ShardCommand.Backfill backfill -> backfill.waiter();
             case ShardCommand.Pause pause -> pause.waiter();
             default -> null;
         };

@@ -32,6 +32,7 @@ import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.kernel.shard.children.EachSteps;
 import kontor.kernel.shard.children.OpenPages;
 import kontor.kernel.shard.children.PageVisits;
+import kontor.kernel.shard.children.UnwantedCommands;
 import kontor.kernel.shard.core.DueWork;
 import kontor.kernel.shard.core.Moment;
 import kontor.kernel.shard.core.Outbox;
@@ -56,6 +57,7 @@ import kontor.kernel.shard.lifecycle.Operations;
 import kontor.kernel.shard.lifecycle.RunCompletion;
 import kontor.kernel.shard.lifecycle.SuspendedRuns;
 import kontor.kernel.shard.lifecycle.UnusedBranches;
+import kontor.kernel.shard.messages.CancellableRuns;
 import kontor.kernel.shard.messages.DelayedMessages;
 import kontor.kernel.shard.messages.Inbox;
 import kontor.kernel.shard.messages.Ticks;
@@ -107,6 +109,8 @@ public final class ShardMachine {
     private final EachSteps each;
     private final PageVisits visits;
     private final EventPlaces events;
+    private final CancellableRuns cancellable;
+    private final UnwantedCommands commands;
     private final TurnOrder order;
     private final LoadedRuns loadedRuns;
     private final Dispatcher dispatcher;
@@ -187,6 +191,7 @@ public final class ShardMachine {
 
         each = new EachSteps(context, outbox, reads, settings.pageSize(), settings.pagesInFlight(), snapshot);
         visits = new PageVisits(context, outbox, reads, each);
+        commands = new UnwantedCommands(context, outbox, reads);
         events = new EventPlaces(context, turns, reads);
         order = new TurnOrder(context, turns, queue, table, passes, events);
         loadedRuns = new LoadedRuns(reads, waiters);
@@ -195,10 +200,13 @@ public final class ShardMachine {
         rows = new WaitingRows(outbox, pages, turns, table);
         runs = new Runs(
                 context, turns, order, queue, reads, table, passes, batches, coordinator, loadedRuns, dispatcher, rows);
-        inbox = new Inbox(context, waiters, pages, runs, participants, queue, events);
+        cancellable = new CancellableRuns(context, outbox);
+        inbox = new Inbox(context, waiters, pages, runs, participants, queue, events, cancellable);
         ticks = new Ticks(context, inbox, reads, each, snapshot);
-        completion = new RunCompletion(context, outbox, reads, pages, rows, batches, runs, ticks, visits);
-        attempts = new Attempts(context, outbox, reads, table, passes, each, runs, completion, coordinator, visits);
+        completion = new RunCompletion(
+                context, outbox, reads, pages, rows, batches, runs, ticks, visits, cancellable, commands);
+        attempts =
+                new Attempts(context, outbox, reads, table, passes, each, runs, completion, coordinator, visits, inbox);
         unused = new UnusedBranches(context, outbox, notices, completion);
         suspended = new SuspendedRuns(
                 context, reads, table, passes, batches, each, order, dispatcher, runs, completion, unused);
@@ -254,6 +262,8 @@ public final class ShardMachine {
         order.restoreParents(snapshot.flow(), out);
         order.restoreAtGates(now);
         visits.recover(snapshot.flow(), out);
+        commands.recover(snapshot.flow(), out);
+        cancellable.recover(snapshot.flow(), now, out);
         // Pages first: one of their runs may end while it is recovered.
         snapshot.pages().forEach(page -> pages.open(page.message(), page.open(), page.completed(), page.failed()));
         snapshot.waiting().forEach(waiting -> context.clock().observe(waiting.since()));
@@ -389,6 +399,7 @@ public final class ShardMachine {
             case ShardCommand.Caused(var messages) -> messages.forEach(message -> inbox.dispatch(message, now, out));
             case ShardCommand.Record(var run, var token, var progress) ->
                 attempts.record(run, token, progress, now, out);
+            case ShardCommand.Saved saved -> attempts.saved(saved, out);
             case ShardCommand.Transact transact -> attempts.transact(transact, now, out);
             case ShardCommand.Reserved(var reservation) -> participants.reserved(reservation, now, out);
             case ShardCommand.Extended(var reservation) -> participants.extended(reservation, now, out);
@@ -405,6 +416,8 @@ public final class ShardMachine {
             case ShardCommand.Loaded(var run) -> loaded(run, now, out);
             case ShardCommand.NotLoaded(var run, var missing) -> notLoaded(run, missing, now, out);
             case ShardCommand.DelayedRead(var key, var message) -> delayed.read(key, message, now, out);
+            case ShardCommand.RunsOfPage(var key, var ids)
+            when key.startsWith(UnwantedCommands.KEY) -> commands.read(key, ids, now, out);
             case ShardCommand.RunsOfPage(var key, var ids) -> visits.read(key, ids, Moment.of(now), out);
             case ShardCommand.PageRead(var parent, var step, var ids) -> {
                 each.read(parent, step, ids, Moment.of(now), out);
@@ -422,6 +435,7 @@ public final class ShardMachine {
             case ShardCommand.OperateRun(var run, var operation, var by, var effects, var waiter) ->
                 operations.operate(run, new OperationRecord(operation, by, now).confirming(effects), waiter, now, out);
             case ShardCommand.GatesDue _ -> passes.timerFired();
+            case ShardCommand.Backfill backfill -> ticks.backfill(backfill, now, out);
             case ShardCommand.TickDue(var rule) -> ticks.due(rule, now, out);
             case ShardCommand.TickFound(var asked, var found) -> ticks.found(asked, found, now, out);
             case ShardCommand.TickNow(var rule, var by, var waiter) -> inbox.tickNow(rule, by, waiter, now, out);
@@ -593,6 +607,9 @@ public final class ShardMachine {
             case GateSignal.Requeue(var run) -> passes.requeue(run, now, out);
             case GateSignal.Supersede supersede -> debounces.supersede(supersede, now, out);
             case GateSignal.Settle settle -> debounces.settle(settle, now, out);
+            case GateSignal.Cancel(var run, var operation, var mayHaveEnded)
+            when !mayHaveEnded || runs.isLoaded(run) -> completion.cancelOpen(run, operation, Moment.of(now), out);
+            case GateSignal.CancelCommand command -> commands.arrived(command, out);
             case GateSignal.InBatch forRun -> notices.add(forRun, out);
             case GateSignal.Visit visit -> visits.arrived(visit, out);
             case GateSignal.Visited(var visit) -> visits.visited(visit, Moment.of(now), out);

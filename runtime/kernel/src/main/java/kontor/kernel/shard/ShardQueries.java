@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Model;
@@ -12,6 +13,7 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.Refusals;
 import kontor.kernel.shard.children.PageVisits;
+import kontor.kernel.shard.children.UnwantedCommands;
 import kontor.kernel.shard.messages.DelayedMessages;
 import kontor.kernel.shard.messages.Inbox;
 import kontor.kernel.where.FilterTranslation;
@@ -31,24 +33,32 @@ public final class ShardQueries {
         this.store = store;
     }
 
-    /** Reads a suspended run, a delayed message or the runs of a page. A failure is to be reported as {@link ShardCommand.NotLoaded}. */
+    /** Reads a suspended run, a delayed message or the runs of a page or a command. A failure is to be reported as {@link ShardCommand.NotLoaded}. */
     public CompletionStage<ShardCommand> load(String run) {
         if (run.startsWith(DelayedMessages.KEY)) {
             return DelayedMessages.load(store, run);
         }
         if (run.startsWith(PageVisits.KEY)) {
-            return store.message(Message.RUNS, run.substring(PageVisits.KEY.length()))
-                    .thenApply(found -> new ShardCommand.RunsOfPage(
-                            run,
-                            found.stream()
-                                    .flatMap(page -> page.runs().stream())
-                                    .map(one -> one.id())
-                                    .toList()));
+            return runsOf(run, PageVisits.KEY, _ -> true);
+        }
+        if (run.startsWith(UnwantedCommands.KEY)) {
+            return runsOf(run, UnwantedCommands.KEY, one -> UnwantedCommands.isCancelled(model, one));
         }
         return store.parked(run)
                 .thenApply(found -> found.isPresent()
                         ? new ShardCommand.Loaded(found.get())
                         : new ShardCommand.NotLoaded(run, true));
+    }
+
+    private CompletionStage<ShardCommand> runsOf(String key, String prefix, Predicate<Store.RunBrief> test) {
+        return store.message(Message.RUNS, key.substring(prefix.length()))
+                .thenApply(found -> new ShardCommand.RunsOfPage(
+                        key,
+                        found.stream()
+                                .flatMap(logged -> logged.runs().stream())
+                                .filter(test)
+                                .map(Store.RunBrief::id)
+                                .toList()));
     }
 
     /** Reads the next ids of an {@code each}; fails with KON-1111 if no vocabulary has its noun. */

@@ -37,6 +37,7 @@ final class Pairing {
             case BRANCH,
                     FAILURES,
                     BATCH,
+                    INHERITED,
                     ARRIVED,
                     SETTLED,
                     UNDO,

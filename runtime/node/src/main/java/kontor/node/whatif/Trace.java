@@ -20,6 +20,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.WaitKey;
 import kontor.kernel.run.WriteRule;
 import kontor.kernel.run.replay.RunTime;
 import kontor.kernel.shard.EachPage;
@@ -371,7 +372,8 @@ final class Trace implements Guide {
         if (step.kind() != StepKind.NEXT || !(outcome instanceof Outcome.Done(var found))) {
             return outcome;
         }
-        var verb = comparison.model.verb(found.path("type").asText(step.target()));
+        var verb =
+                comparison.model.verb(found.path("type").asText(WaitKey.typeOf(step.target(), step.request(), found)));
         var data = found.path("data");
         return new Outcome.Done(verb == null || !data.isObject() ? data : Translation.known(verb.shape(), data));
     }

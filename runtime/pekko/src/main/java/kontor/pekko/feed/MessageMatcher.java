@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import kontor.kernel.backend.RepeatedSearches;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Waiting;
@@ -75,13 +74,8 @@ public final class MessageMatcher {
 
     /** Whether this node has accepted a message for a step until a time, and has not found its waits yet. */
     public static boolean isBehind(NodeContext node, StepRecord wait, Instant until) {
-        return Stream.concat(
-                        Stream.of(wait.target()),
-                        wait.request()
-                                .path(WaitKey.UNLESS)
-                                .valueStream()
-                                .map(other -> other.path("type").asText()))
-                .flatMap(type -> node.model().lineage().spellings(type).stream())
+        return WaitKey.casesOf(wait).stream()
+                .flatMap(one -> node.model().lineage().spellings(one.type()).stream())
                 .map(node.awaited().lookups::get)
                 .anyMatch(first -> first != null && !first.accepted().isAfter(until));
     }

@@ -1,6 +1,7 @@
 package kontor.pekko.gateway;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,9 +12,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import kontor.kernel.Names;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.guard.Guard;
@@ -32,6 +35,7 @@ import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.PausedRules;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardMachine;
+import kontor.kernel.shard.messages.Inbox;
 import kontor.pekko.ClockWatch;
 import kontor.pekko.Joining;
 import kontor.pekko.PlatformWorkers;
@@ -207,9 +211,32 @@ public final class LocalGateway implements Gateway {
 
     @Override
     public CompletionStage<Admitted> tickNow(String name, @Nullable String by) {
+        return tick(name, (rule, replyTo) -> new ShardCommand.TickNow(rule, by, replyTo));
+    }
+
+    @Override
+    public CompletionStage<Admitted> backfill(String name, Instant tick, boolean mayRepeat, @Nullable String by) {
+        var earlier = node.store()
+                .message(Message.SCHEDULES, Inbox.tickId(node.model().firstNameOf(name), tick));
+        return earlier.thenCombine(
+                        node.store().pruned(),
+                        (found, pruned) -> found.isEmpty()
+                                && (pruned.isUnknownSince(tick)
+                                        || pruned.since(tick, List.of(Names.TICK))
+                                                .isPresent()))
+                .thenCompose(isUnknown -> isUnknown && !mayRepeat
+                        ? CompletableFuture.failedStage(new KontorException(
+                                Code.INVALID_PARAMETER,
+                                "at=" + tick
+                                        + " may have had a run that retention has deleted; add repeat=true, or --repeat, to run "
+                                        + name + " regardless"))
+                        : tick(name, (rule, replyTo) -> new ShardCommand.Backfill(rule, tick, by, replyTo)));
+    }
+
+    private CompletionStage<Admitted> tick(String name, BiFunction<String, Object, ShardCommand> command) {
         var rule = node.model().firstNameOf(name);
         return shards.<Object>askOnce(
-                        replyTo -> new Routed.Command(node.shardOf(rule), new ShardCommand.TickNow(rule, by, replyTo)),
+                        replyTo -> new Routed.Command(node.shardOf(rule), command.apply(rule, replyTo)),
                         "the runs of " + name)
                 .thenCompose(answer -> switch (answer) {
                     case Effect.Submitted submitted ->

@@ -62,6 +62,7 @@ public final class NodeJson {
                 new NamedType(ShardCommand.Caused.class, "caused"),
                 new NamedType(ShardCommand.Matched.class, "matched"),
                 new NamedType(ShardCommand.TickNow.class, "tick-now"),
+                new NamedType(ShardCommand.Backfill.class, "backfill"),
                 new NamedType(ShardCommand.Pause.class, "pause"),
                 new NamedType(PeerMessage.Submit.class, "submit"),
                 new NamedType(PeerMessage.Submitted.class, "submitted"),

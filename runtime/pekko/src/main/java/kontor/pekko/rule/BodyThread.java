@@ -8,6 +8,7 @@ import kontor.kernel.guard.Brake;
 import kontor.kernel.run.AttemptTimeout;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.OwnCode.Ending;
+import kontor.kernel.run.StepRecord;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,12 +34,35 @@ final class BodyThread {
     /** Why the body was interrupted; null while it was not. */
     private volatile @Nullable Ending interruption;
 
+    private volatile long lastBeat = System.nanoTime();
+    private volatile boolean isSaving;
+
+    /** Makes the record of a long step durable. */
+    @FunctionalInterface
+    interface Saver {
+        void save(StepRecord step) throws InterruptedException;
+    }
+
     /** Prepares a body; {@code gone} is completed once its thread has ended, or was given up. */
-    BodyThread(OwnCode code, CompletableFuture<Void> gone) {
+    BodyThread(OwnCode code, CompletableFuture<Void> gone, Saver saver) {
+        code.progress().reportTo(step -> reported(step, saver));
         this.code = code;
         this.gone = gone;
         var logContext = MDC.getCopyOfContextMap();
         this.thread = Thread.ofVirtual().name(code.title()).unstarted(() -> execute(logContext));
+    }
+
+    // A slow store is not the body's silence.
+    private void reported(@Nullable StepRecord step, Saver saver) throws InterruptedException {
+        try {
+            if (step != null) {
+                isSaving = true;
+                saver.save(step);
+            }
+        } finally {
+            lastBeat = System.nanoTime();
+            isSaving &= step == null;
+        }
     }
 
     private void execute(@Nullable Map<String, String> logContext) {
@@ -59,16 +83,29 @@ final class BodyThread {
 
     /** Starts the body, and waits for its end, or for the end of its grace. */
     Ending await() {
+        long began = System.nanoTime();
+        lastBeat = began;
         thread.start();
-        var timeout = code.timeout();
-        if (timeout != null) {
-            var inTime = ending.thenApply(_ -> true)
-                    .completeOnTimeout(false, TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
-            if (!inTime.join()) {
-                interrupt(code.timedOut());
+        while (!ending.isDone() && interruption == null) {
+            long now = System.nanoTime();
+            long untilTimeout = left(code.timeout(), now - began);
+            long untilSilence = left(code.heartbeat(), isSaving ? 0 : now - lastBeat);
+            long wait = Math.min(untilTimeout, untilSilence);
+            if (wait <= 0) {
+                interrupt(untilTimeout <= 0 ? code.timedOut() : code.silent());
             }
+            if (wait <= 0 || wait == Long.MAX_VALUE) {
+                break;
+            }
+            ending.thenApply(_ -> true)
+                    .completeOnTimeout(false, wait, TimeUnit.NANOSECONDS)
+                    .join();
         }
         return ending.join();
+    }
+
+    private static long left(@Nullable Duration limit, long passed) {
+        return limit == null ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.convert(limit) - passed;
     }
 
     /** Interrupts the body, because its run was cancelled or its attempt is over. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -433,7 +434,7 @@ public final class PekkoRunHost implements RunHost {
         }
         beforeCall();
         var call = new CompletableFuture<Void>();
-        var body = new BodyThread(code, call);
+        var body = new BodyThread(code, call, this::save);
         attempt.begin(new Work.Call(call, body));
         // The attempt may have ended before its body was registered.
         if (attempt.isOver() || attempt.course() == Course.CANCEL || attempt.expired() != null) {
@@ -451,6 +452,19 @@ public final class PekkoRunHost implements RunHost {
             report(NOTHING, timeout.abandoned());
         }
         return ending;
+    }
+
+    // On the thread of the body, while the run's own waits.
+    private void save(StepRecord step) throws InterruptedException {
+        localShard.tell(new ShardCommand.Saved(attempt.run(), attempt.token(), step));
+        try {
+            localShard.incarnation().durable().toCompletableFuture().get();
+        } catch (ExecutionException e) {
+            throw (InterruptedException) new InterruptedException("the shard of the run has stopped").initCause(e);
+        }
+        if (attempt.isOver()) {
+            throw new InterruptedException("the attempt is over");
+        }
     }
 
     private void report(OwnCode code, OwnCode.Ending ending, Instant from, long nanos) {

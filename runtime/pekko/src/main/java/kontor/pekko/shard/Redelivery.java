@@ -48,7 +48,9 @@ public final class Redelivery {
         return switch (request) {
             case Routed.Operate _, Routed.Look _, Routed.Take _, Routed.Queues _, Routed.PlaceOf _ -> true;
             case Routed.Command(int _, var command) ->
-                command instanceof ShardCommand.TickNow || command instanceof ShardCommand.Pause;
+                command instanceof ShardCommand.TickNow
+                        || command instanceof ShardCommand.Backfill
+                        || command instanceof ShardCommand.Pause;
             default -> false;
         };
     }

@@ -17,6 +17,8 @@ import kontor.sdk.Embedding;
 import kontor.sdk.Found;
 import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Body;
+import kontor.sdk.Lambdas.Computation;
+import kontor.sdk.Lambdas.LongStepBody;
 import kontor.sdk.Lambdas.SqlBody;
 import kontor.sdk.Lambdas.StepBody;
 import kontor.sdk.Lambdas.Task;
@@ -34,8 +36,11 @@ import kontor.sdk.words.CompletedBranches;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Event;
 import kontor.sdk.words.Field;
+import kontor.sdk.words.Heartbeat;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.NumberField;
+import kontor.sdk.words.Schedule;
+import kontor.sdk.words.SelectCase;
 import kontor.sdk.words.Sort;
 import kontor.sdk.words.Verb;
 import kontor.sdk.words.Where;
@@ -237,6 +242,45 @@ public interface Run {
     /** Returns the files, whose methods are recorded steps. */
     default FileAccess fileAccess() {
         throw new UnsupportedOperationException(getClass().getName() + " has no files");
+    }
+
+    // --- choices, scopes and continuations
+
+    /** Waits for a message that is accepted by a deadline. */
+    default <P> Optional<P> nextBy(
+            Awaitable<P> event, Condition<?> condition, @Nullable Test<P> test, Instant deadline, Unless unless) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no deadlines");
+    }
+
+    /** Waits for the earliest case, and executes its code. */
+    default <R extends @Nullable Object> R select(List<SelectCase<? extends R>> cases) {
+        throw new UnsupportedOperationException(getClass().getName() + " waits for single events only");
+    }
+
+    /** Executes a body that a message, a timeout or a deadline cancels, and returns whether it has finished. */
+    default boolean scope(Unless unless, @Nullable Duration timeout, @Nullable Instant deadline, Task body) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot start branches");
+    }
+
+    /** Runs branches, each with the class of its result. */
+    default List<?> together(List<Class<?>> types, List<Computation<?>> branches) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot start branches");
+    }
+
+    /** Completes the run, and sends the message that continues it. Never returns. */
+    default <P> void continueAs(Verb<P> verb, P payload) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot continue as a new run");
+    }
+
+    /** Executes a step that reports its progress. */
+    default <T extends @Nullable Object> T longStep(
+            String name, Heartbeat options, Class<T> type, LongStepBody<T> body) {
+        throw new UnsupportedOperationException(getClass().getName() + " executes no steps of own code");
+    }
+
+    /** Returns the first time of a schedule after an instant. */
+    default Instant after(Instant start, Schedule schedule) {
+        throw new UnsupportedOperationException(getClass().getName() + " reads no cron expressions");
     }
 
     // --- language models and semantic search

@@ -1,6 +1,9 @@
 package kontor.sdk.words;
 
+import java.time.Instant;
 import java.time.ZoneId;
+import kontor.sdk.spi.Run;
+import kontor.sdk.spi.Zones;
 
 /**
  * The times at which an {@code every} rule runs.
@@ -13,5 +16,18 @@ public record Schedule(String cron, ZoneId zone) {
     /** Returns the schedule of a cron expression in UTC. */
     public static Schedule of(String cron) {
         return new Schedule(cron, ZoneId.of("UTC"));
+    }
+
+    /** Returns the schedule of a cron expression in a time zone, such as {@code Europe/Berlin}. */
+    public static Schedule of(String cron, String zone) {
+        return new Schedule(cron, Zones.of(zone));
+    }
+
+    /**
+     * Returns the first time of this schedule after an instant. This is a recorded step. Refused (KON-2469) if the expression is invalid or never
+     * fires.
+     */
+    public Instant after(Instant start) {
+        return Run.current().after(start, this);
     }
 }

@@ -19,6 +19,7 @@ import kontor.kernel.personal.RunPersons;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepProgress;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.WriteRule;
 import org.jspecify.annotations.Nullable;
@@ -116,11 +117,19 @@ final class RunSealer {
                 step.hash().equals(Erasure.HASH) ? step.hash() : seals.seal(names, step.hash()),
                 request == StepKind.Request.WAITS
                         ? wait(plain, names)
-                        : seals.seal(names, withArguments(step, entities)),
+                        : seals.seal(names, withProgress(step, withArguments(step, entities), entities)),
                 step.outcome() == null ? null : outcome(step, step.outcome(), entities),
                 step.startedAt(),
                 step.endedAt(),
                 step.attempts());
+    }
+
+    // A cursor may quote a person, like the step's result.
+    private JsonNode withProgress(StepRecord step, JsonNode request, EntitySealer entities) {
+        return StepKind.STEP.is(step) && request.has(StepProgress.MEMBER)
+                ? request.<ObjectNode>deepCopy()
+                        .set(StepProgress.MEMBER, response(request.get(StepProgress.MEMBER), entities))
+                : request;
     }
 
     // A digest must go with each person that the run has seen. If those are too many, it is not stored.

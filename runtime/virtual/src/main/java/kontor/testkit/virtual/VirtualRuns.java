@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
@@ -19,6 +20,7 @@ import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.run.RunHost.Progress;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.PausedRules;
 import kontor.kernel.shard.ShardCommand;
@@ -343,7 +345,10 @@ final class VirtualRuns {
                 new Witness.Call(code.kind().word(), code.name(), Json.object().put("key", code.key()), code.key());
         var name = call.connector() + "." + call.operation();
         context.point(Point.Kind.BEFORE_CALL, shard.number, name);
-        var ending = OwnBodies.execute(code, thread.limit, () -> thread.outside.execute(call, code));
+        var saved = new ConcurrentLinkedQueue<StepRecord>();
+        var ending = OwnBodies.execute(code, thread.limit, () -> thread.outside.execute(call, code), saved::add);
+        // The driver has stood still meanwhile, so a crash can only come between these records.
+        saved.forEach(step -> shard.tell(new ShardCommand.Saved(thread.run, thread.token, step)));
         context.witness.called(
                 call, ending instanceof OwnCode.Ending.Returned(var value) ? value : null, context.now());
         context.point(Point.Kind.AFTER_CALL, shard.number, name);

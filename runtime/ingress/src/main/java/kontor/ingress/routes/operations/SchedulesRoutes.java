@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import kontor.ingress.bodies.Bodies;
 import kontor.ingress.bodies.MessageBodies.Accepted;
 import kontor.ingress.bodies.OperationView;
@@ -92,16 +93,30 @@ public final class SchedulesRoutes {
                                 Schedule.class,
                                 call -> Reply.json(200, view(requireSchedule(call), rows())))
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
-                operation("run", "Runs a schedule's rule now", 202, Accepted.class, this::run),
+                operation(
+                        "run",
+                        "Runs a schedule's rule now, or for one of its past times",
+                        202,
+                        Accepted.class,
+                        this::run,
+                        "tick:at",
+                        "tick:repeat"),
                 operation("pause", "Pauses a schedule", 200, Schedule.class, call -> pause(call, true)),
                 operation("resume", "Resumes a schedule", 200, Schedule.class, call -> pause(call, false)));
     }
 
-    private Route operation(String word, String summary, int status, Class<?> response, Route.Handler handler) {
+    private Route operation(
+            String word, String summary, int status, Class<?> response, Route.Handler handler, String... parameters) {
         return Route.of(
                         "POST",
                         "/schedules/{rule}/" + word,
-                        new Route.Doc(summary, List.of("Idempotency-Key"), null, status, response),
+                        new Route.Doc(
+                                summary,
+                                Stream.concat(Stream.of(parameters), Stream.of("Idempotency-Key"))
+                                        .toList(),
+                                null,
+                                status,
+                                response),
                         call -> {
                             new RoleFilter(context, call).requireOperating(call.variable("rule"));
                             return replies.once(call, handler);
@@ -139,7 +154,15 @@ public final class SchedulesRoutes {
 
     private Reply run(Call call) {
         var rule = requireSchedule(call).rule();
-        return Reply.json(202, Accepted.of(Futures.await(context.gateway().tickNow(rule, call.by()))));
+        var at = call.query().instant("at");
+
+        var gateway = context.gateway();
+        return Reply.json(
+                202,
+                Accepted.of(Futures.await(
+                        at == null
+                                ? gateway.tickNow(rule, call.by())
+                                : gateway.backfill(rule, at, call.query().flag("repeat"), call.by()))));
     }
 
     private Reply pause(Call call, boolean paused) {

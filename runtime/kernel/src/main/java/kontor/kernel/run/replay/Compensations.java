@@ -33,7 +33,7 @@ public final class Compensations {
     }
 
     /** Whether the body is only replayed to collect the compensations: no step is carried out. */
-    boolean isReplaying() {
+    public boolean isReplaying() {
         return marker != null && !begun;
     }
 

@@ -88,6 +88,11 @@ public final class EachLevels {
         return message;
     }
 
+    /** Whether the run is neither a row nor a branch. */
+    public boolean isRoot() {
+        return levels.isEmpty();
+    }
+
     /** Whether the run is a branch of an {@code all} or {@code first}. */
     boolean isBranch() {
         return !levels.isEmpty() && levels.getLast().branch();

@@ -9,7 +9,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -59,6 +61,8 @@ public final class RunJournal {
     /** More ids than a run generates before or during its compensation. */
     private static final int CHANCES = 1 << 20;
 
+    private static final End CANCELLED = new End.Stopped(Code.CANCELLED_WITH_UNDO, "the run was cancelled");
+
     private final RunRecord run;
     private final RunHost host;
     private final EachLevels levels;
@@ -67,6 +71,7 @@ public final class RunJournal {
     private final Map<Integer, StepRecord> recorded = new HashMap<>();
     private final List<StepRecord> unrecordedSteps = new ArrayList<>();
     private final List<Outgoing> sends = new ArrayList<>();
+    private final List<String> received = new ArrayList<>(0);
 
     /** The steps since the last effect, without their values. */
     private final TreeMap<Integer, StepRecord> reads = new TreeMap<>();
@@ -134,7 +139,7 @@ public final class RunJournal {
                 lastDiscardedCall = step.index();
             }
         }
-        beginAt(0);
+        beginAt(recorded.get(0) instanceof StepRecord first && StepKind.INHERITED.is(first) ? 1 : 0);
     }
 
     // A test has no release, and replays the run of a node in order to learn whether it would move.
@@ -368,7 +373,7 @@ public final class RunJournal {
 
     /** Returns unless the run has been cancelled, or must begin again with another release. */
     public void checkpoint() {
-        host.checkpoint(new Progress(List.copyOf(unrecordedSteps), List.copyOf(sends)));
+        host.checkpoint(unrecorded());
     }
 
     /** Executes the lambda of the method of {@code db} with this name, in which no step may begin. */
@@ -487,7 +492,7 @@ public final class RunJournal {
         if (before == null || before.outcome() == null) {
             endOfRecord();
             if (!compensations.isCompensating() && windDown.stopsBefore(kind, before)) {
-                finish(new End.Stopped(Code.CANCELLED_WITH_UNDO, "the run was cancelled"));
+                finish(CANCELLED);
             }
             host.precedent().begins(step, kind, target, request, hash);
             if (before == null || kind.callsOutside()) {
@@ -706,8 +711,13 @@ public final class RunJournal {
 
     /** Adds the current step as under way, with notes in its request. */
     public void addOpen(JsonNode noted, Instant startedAt, int attempts) {
-        lastOpened = StepRecord.open(index, kind.word(), target, hash, shown(noted), startedAt, attempts);
+        lastOpened = openRecord(noted, startedAt, attempts);
         add(lastOpened);
+    }
+
+    /** Returns that record without adding it. */
+    public StepRecord openRecord(JsonNode noted, Instant startedAt, int attempts) {
+        return StepRecord.open(index, kind.word(), target, hash, shown(noted), startedAt, attempts);
     }
 
     /** Adds the current step with a value that was known as soon as the step began. */
@@ -785,8 +795,40 @@ public final class RunJournal {
         sends.add(send);
     }
 
+    /** Notes a message that the run has taken. The record of its next step reports that, once. */
+    void received(String message) {
+        if (!recorded.containsKey(next)) {
+            received.add(message);
+        }
+    }
+
+    void putBack(String message) {
+        received.remove(message);
+    }
+
+    /** Gives the current step another outcome, on which the run has not acted yet. */
+    public void correct(JsonNode value) {
+        var step = Objects.requireNonNull(recorded.get(index));
+        add(new StepRecord(
+                index,
+                step.kind(),
+                step.target(),
+                step.hash(),
+                step.request(),
+                new Done(value),
+                step.startedAt(),
+                step.endedAt(),
+                step.attempts()));
+        observed = true;
+    }
+
+    private Progress unrecorded() {
+        return new Progress(List.copyOf(unrecordedSteps), List.copyOf(sends), null, List.copyOf(received));
+    }
+
     private Progress take() {
-        var progress = new Progress(List.copyOf(unrecordedSteps), List.copyOf(sends));
+        var progress = unrecorded();
+        received.clear();
         unrecordedSteps.clear();
         sends.clear();
         observed = false;
@@ -795,6 +837,18 @@ public final class RunJournal {
     }
 
     // --- compensation
+
+    /** Adds a test of whether the run has been cancelled without knowing it. It is made once, before the attempt's first new step. */
+    public void stopIf(BooleanSupplier isCancelled) {
+        windDown.watch(isCancelled);
+    }
+
+    /** Ends a body that has reached its end after such a test has succeeded. */
+    public void requireNotCancelled() {
+        if (!compensations.isReplaying() && !compensations.isCompensating() && windDown.isOvertaken()) {
+            finish(CANCELLED);
+        }
+    }
 
     public Compensations compensations() {
         return compensations;

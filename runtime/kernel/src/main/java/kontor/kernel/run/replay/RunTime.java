@@ -6,9 +6,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import kontor.kernel.message.Message;
+import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Ticket;
+import kontor.kernel.run.Undo;
 import kontor.sdk.Rule.Guarantee;
 
 /**
@@ -31,6 +33,7 @@ public final class RunTime {
     private Instant now;
     private boolean keepsTick;
     private boolean hasWaited;
+    private boolean hasTimeOfCompensation;
 
     RunTime(Ticket ticket, RunHost host, EachLevels levels, RunJournal journal) {
         this.ticket = ticket;
@@ -61,11 +64,13 @@ public final class RunTime {
             now = at.isBefore(now) ? now : at;
         }
         hasWaited = false;
+        hasTimeOfCompensation = journal.compensations().isCompensating();
     }
 
     void set(Instant clock) {
         now = clock;
         hasWaited = false;
+        hasTimeOfCompensation = journal.compensations().isCompensating();
     }
 
     /** Returns the value for a new step. It is never before the attempt's start, so one step is enough even if the clock has gone back. */
@@ -84,9 +89,19 @@ public final class RunTime {
         return host.precedent().readsClock(journal.next(), isOutdated() && journal.mayInsertStep());
     }
 
+    /** Whether the run compensates because it was cancelled, which has ended a wait of any length. */
+    private boolean isAfterCancellation() {
+        var compensations = journal.compensations();
+        return compensations.isCompensating()
+                && !hasTimeOfCompensation
+                && ticket.run().release().guarantees().movesTimeAfterWaits()
+                && Cancellations.isReason(Undo.error(compensations.marker()));
+    }
+
     private boolean isOutdated() {
         return !keepsTick
                 && (hasWaited
+                        || isAfterCancellation()
                         || (ticket.run().release().resumedAt() instanceof Instant resumed
                                 && !resumed.isBefore(now.plus(NOTICEABLE))));
     }

@@ -7,15 +7,24 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import kontor.kernel.message.Ids;
+import kontor.kernel.message.Message;
+import kontor.kernel.run.Handover;
+import kontor.kernel.run.Handover.Floor;
+import kontor.kernel.run.Handover.Taken;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /** The messages that a run has seen: each is taken by one {@code next} at most, also among the branches whose results it has used. */
 public final class SeenMessages {
@@ -31,32 +40,71 @@ public final class SeenMessages {
     /** The member of a branch's result with the messages that it has taken. */
     private static final String TAKEN = "taken";
 
-    private final Map<String, Entry> taken = new LinkedHashMap<>();
+    private final SequencedMap<String, Taken> taken = new LinkedHashMap<>();
 
     /** The messages that each kind of wait has received, in their order, also those that it has put back. */
     private final Map<String, SequencedMap<String, Instant>> received = new HashMap<>();
 
     private Set<String> ofParents = Set.of();
 
-    /** A message, and the kind of wait that has received it and all matches before it; that is empty if it is unknown. */
-    private record Entry(String id, String type, Instant accepted, String kind) {}
+    private final WaitPositions positions = new WaitPositions();
+    private @Nullable Instant inheritedStart;
+    private Consumer<String> onTaken = _ -> {};
+    private Consumer<String> onPutBack = _ -> {};
+
+    /** Sets what sees the id of each message that a wait or a branch takes from now on, or puts back. */
+    void observe(Consumer<String> taking, Consumer<String> puttingBack) {
+        onTaken = taking;
+        onPutBack = puttingBack;
+    }
+
+    void inherit(Handover handover, UnaryOperator<String> currentName) {
+        inheritedStart = handover.start();
+        positions.inherit(handover, currentName);
+        handover.taken()
+                .forEach(one -> taken.put(
+                        one.id(), new Taken(one.id(), currentName.apply(one.type()), one.accepted(), one.kind())));
+    }
+
+    /** Returns the time from which messages count for a run with this message. */
+    Instant startOf(Message own) {
+        return Objects.requireNonNullElse(inheritedStart, own.accepted());
+    }
+
+    /** Returns what the continuation of a run with this message has to know. */
+    @ApiStatus.Internal
+    public Handover handOver(Message own, boolean hasTurn) {
+        return positions.handOver(
+                startOf(own),
+                hasTurn,
+                taken.sequencedValues(),
+                kind -> receivedBy(kind).entrySet().stream()
+                        .filter(one -> !isTaken(one.getKey()))
+                        .map(Map.Entry::getValue)
+                        .min(Comparator.naturalOrder()));
+    }
 
     /** Takes a message; returns false if it was taken before. */
     public boolean take(String message, String type, Instant accepted) {
-        return take(new Entry(message, type, accepted, ""));
+        return take(new Taken(message, type, accepted, ""));
     }
 
-    private boolean take(Entry entry) {
+    private boolean take(Taken entry) {
         if (!entry.kind().isEmpty()) {
             received.computeIfAbsent(entry.kind(), _ -> new LinkedHashMap<>()).put(entry.id(), entry.accepted());
         }
-        return taken.putIfAbsent(entry.id(), entry) == null;
+        boolean isNew = taken.putIfAbsent(entry.id(), entry) == null;
+        if (isNew) {
+            onTaken.accept(entry.id());
+        }
+        return isNew;
     }
 
     /** Leaves a message that was just taken to later waits. */
     @ApiStatus.Internal
     public void putBack(String message) {
         taken.remove(message);
+        onPutBack.accept(message);
     }
 
     @ApiStatus.Internal
@@ -64,8 +112,13 @@ public final class SeenMessages {
         return taken.containsKey(message);
     }
 
+    @ApiStatus.Internal
+    public Set<String> takenSoFar() {
+        return Set.copyOf(taken.keySet());
+    }
+
     void beginChild() {
-        ofParents = Set.copyOf(taken.keySet());
+        ofParents = takenSoFar();
     }
 
     /** Adds to the result of a branch the messages that it has taken. */
@@ -95,7 +148,7 @@ public final class SeenMessages {
      */
     public void takeFrom(JsonNode result, UnaryOperator<String> currentName) {
         for (var one : result.path(TAKEN)) {
-            take(new Entry(
+            take(new Taken(
                     one.get(0).asText(),
                     currentName.apply(one.get(1).asText()),
                     Instant.parse(one.get(2).asText()),
@@ -115,18 +168,47 @@ public final class SeenMessages {
         private final String type;
         private final String kind;
         private final Instant start;
+        private final boolean isInOrder;
         private final Map<String, Instant> passedOver = new LinkedHashMap<>();
 
         public Wait(String type, Map<String, String> where, Instant start) {
+            this(type, WaitPositions.kindOf(type, where), start, false);
+        }
+
+        /** With {@code isInOrder}, its messages are stamped in the order in which they become visible. */
+        Wait(String type, String kind, Instant start, boolean isInOrder) {
             this.type = type;
-            this.kind = Ids.hash(type, where.toString()).substring(0, 12);
+            this.kind = kind;
             this.start = start;
+            this.isInOrder = isInOrder;
+        }
+
+        /** Skips the messages before a time, in this and all later waits of its kind. */
+        @ApiStatus.Internal
+        public void skipBefore(Instant time) {
+            positions.raise(new Floor(type, kind, time));
+        }
+
+        /** Notes that its step has ended, and that no further message had come for it by this time. */
+        @ApiStatus.Internal
+        public void endedAt(Instant time) {
+            positions.reach(new Floor(type, kind, time.minus(MAX_VISIBILITY_DELAY)));
         }
 
         /** Takes a message that the wait has received; returns false if it was taken before. */
         public boolean receive(String message, Instant accepted) {
+            if (!isTaken(message) && positions.mayBeTaken(type, kind, accepted)) {
+                throw new KontorException(
+                        Code.INVALID_CONTINUATION,
+                        "the wait for " + type + " has found the message " + message
+                                + ", which a wait with other conditions may have received several continuations ago."
+                                + " Wait for this type with conditions on the same fields each time, and move the others into a predicate");
+            }
+            if (isInOrder) {
+                positions.reach(new Floor(type, kind, accepted));
+            }
             passOver(message, accepted);
-            return take(new Entry(message, type, accepted, kind));
+            return take(new Taken(message, type, accepted, kind));
         }
 
         /** Skips a message that the wait has seen and does not want. */
@@ -142,6 +224,8 @@ public final class SeenMessages {
                     .toList();
             ofType.subList(Math.max(0, ofType.size() - MAX_LISTED), ofType.size())
                     .forEach(one -> listed.put(one.id(), one.accepted()));
+            ofType.stream().filter(one -> one.kind().equals(kind)).forEach(one -> listed.put(one.id(), one.accepted()));
+            var first = positions.startOf(kind, start);
             var own = receivedBy(kind);
             var wanted = new ArrayList<Instant>();
             own.forEach((message, accepted) -> {
@@ -153,12 +237,12 @@ public final class SeenMessages {
             });
             listed.putAll(passedOver);
             // The wait is stored with each message that it lists, so only a long list is cut by time.
-            if (listed.size() <= MAX_LISTED || own.isEmpty()) {
-                return new Position(start, listed.keySet());
-            }
-            wanted.add(own.lastEntry().getValue().minus(MAX_VISIBILITY_DELAY));
-            var since = Collections.max(List.of(start, Collections.min(wanted)));
-            listed.values().removeIf(at -> at.isBefore(since));
+            boolean isExact = isInOrder && inheritedStart != null;
+            boolean isCut = !own.isEmpty() && (isExact || listed.size() > MAX_LISTED);
+            wanted.add(
+                    isCut ? own.lastEntry().getValue().minus(isExact ? Duration.ZERO : MAX_VISIBILITY_DELAY) : first);
+            var since = isCut ? Collections.max(List.of(first, Collections.min(wanted))) : first;
+            listed.values().removeIf(at -> since.isAfter(start) && at.isBefore(since));
             return new Position(since, listed.keySet());
         }
     }

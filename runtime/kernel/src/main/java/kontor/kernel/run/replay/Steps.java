@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -32,7 +34,9 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Shapes;
 import kontor.kernel.model.Translation;
+import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.Connector;
+import kontor.kernel.run.Handover;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Outgoing;
@@ -51,6 +55,7 @@ import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Rule.Guarantee;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
+import kontor.sdk.words.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,7 +104,13 @@ public final class Steps {
         this.decidedBy = message().cause() instanceof Cause cause ? cause.decidedBy() : null;
         this.callerFiles =
                 new CallerFiles(levels.message(), () -> host.provisions().files());
+        if (journal.recordedAt(0) instanceof StepRecord first && StepKind.INHERITED.is(first)) {
+            seen.inherit(Handover.in(first), this::currentNameOf);
+        }
         seen.take(message().id(), message().type(), message().accepted());
+        if (rule.flow().exclusive() && ticket.run().row() == null) {
+            seen.observe(journal::received, journal::putBack);
+        }
     }
 
     /** The body of an {@code each}. */
@@ -278,6 +289,29 @@ public final class Steps {
         return seen;
     }
 
+    /** Translates the type of a message, which another run may know from another release. */
+    public String currentNameOf(String type) {
+        return code.verb(type) instanceof VerbModel verb ? verb.name() : type;
+    }
+
+    /** Begins a wait for messages. Its kind survives a rename of their type or of its subject. */
+    public SeenMessages.Wait waitFor(String type, Map<String, String> where) {
+        var named = new TreeMap<>(where);
+        var subject = code.verb(type) instanceof VerbModel verb && verb.subject() != null
+                ? named.remove(verb.subject())
+                : null;
+        if (subject != null) {
+            named.put(Condition.SUBJECT, subject);
+        }
+        var origin = levels.origin();
+        return seen
+        .new Wait(
+                type,
+                WaitPositions.kindOf(code.lineage().spellings(type).getFirst(), named),
+                origin.type().equals(Names.PAGE) ? origin.accepted() : seen.startOf(origin),
+                subject != null && host.model().stampsInOrder(type));
+    }
+
     // --- reading, writing, sending
 
     /** A step that only reads. */
@@ -392,15 +426,6 @@ public final class Steps {
         } else if (journal.begin(StepKind.SLEEP, "", request) == null) {
             journal.addDone(Json.of(null));
         }
-    }
-
-    /** A wait for messages; the suspension is made from the step's index. */
-    public JsonNode next(String type, JsonNode request, IntFunction<Suspension> suspension) {
-        var found = suspend(StepKind.NEXT, type, request, suspension);
-        if (type.equals(Names.TASK_COMPLETED)) {
-            decided(found);
-        }
-        return found;
     }
 
     /** Notes the end of a task, from the outcome of its wait or from the result of the branch that has waited. */

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import kontor.kernel.Limits;
-import kontor.kernel.Names;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
@@ -19,6 +18,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.run.BranchPlan;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.Branches.Stop;
+import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.Refusals;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunRecord;
@@ -41,6 +41,7 @@ final class BranchOutcomes {
     private static final Retry LOOKS = new Retry(Integer.MAX_VALUE, Duration.ofSeconds(1), Duration.ofHours(1));
 
     private final BranchCall<?, ?> call;
+    private final BranchPlan plan;
     private final JsonNode summary;
     private final boolean answers;
     private final RunHost host;
@@ -58,7 +59,9 @@ final class BranchOutcomes {
     }
 
     /** Takes the steps that follow the one with this summary. */
-    BranchOutcomes(BranchCall<?, ?> call, JsonNode summary, boolean answers, RunHost host, Steps steps) {
+    BranchOutcomes(
+            BranchCall<?, ?> call, BranchPlan plan, JsonNode summary, boolean answers, RunHost host, Steps steps) {
+        this.plan = plan;
         this.call = call;
         this.summary = summary;
         this.answers = answers;
@@ -98,7 +101,7 @@ final class BranchOutcomes {
     }
 
     /** Returns the items whose branches may have been under way when the step ended. */
-    List<Integer> stopped(BranchPlan plan) {
+    List<Integer> stopped() {
         return IntStream.range(0, Math.min(plan.count(), ended.size() + plan.atOnce()))
                 .filter(item -> !ended.containsKey(item))
                 .boxed()
@@ -125,22 +128,44 @@ final class BranchOutcomes {
         }
     }
 
-    void requireAll() {
-        requireInTime();
-        lookAgain();
-        if (!failures().isEmpty()) {
+    private boolean hasEnough() {
+        return ended.size() - failures().size() >= plan.needed();
+    }
+
+    /** Whether an operator's retry of the failed branches could give enough results. Those that were stopped give none. */
+    private boolean mayRecover() {
+        return ended.size() >= plan.needed();
+    }
+
+    void requireEnough() {
+        if (!hasEnough()) {
+            if (!summary.path(Branches.STOPPED).asText().equals(Json.wireName(Stop.FAILURE))) {
+                requireInTime();
+            }
+            lookAgain();
+        }
+        if (!hasEnough()) {
             throw failure();
         }
     }
 
-    void requireOne() {
-        if (firstResult() == null) {
-            requireInTime();
+    /** The same for a scope. Its body may have found the cancellation by itself, and a final error of the body keeps its code. */
+    void requireEnoughOrCancelled() {
+        if (!isBodyCancelled()) {
             lookAgain();
         }
-        if (firstResult() == null) {
-            throw failure();
+        if (!hasEnough() && !isBodyCancelled()) {
+            var error = failures().getFirst().error();
+            throw isRefusal(error) || !Refusals.areFinal(error.code(), false) || Code.PERSON_FORGOTTEN.is(error.code())
+                    ? failure()
+                    : error.thrown();
         }
+    }
+
+    private boolean isBodyCancelled() {
+        return ended.get(0) instanceof Ended body
+                && body.outcome() instanceof Refused error
+                && Cancellations.isReason(error);
     }
 
     private void requireInTime() {
@@ -169,7 +194,9 @@ final class BranchOutcomes {
                         + " did not complete; item " + failed.get().item() + " has ended with " + error.code() + " ("
                         + Excerpts.brief(error.detail()) + ") in run "
                         + failed.get().run()
-                        + ". Remove the cause, and retry this run");
+                        + (mayRecover()
+                                ? ". Remove the cause, and retry this run"
+                                : ". The others were stopped: remove the cause, and send the message again"));
     }
 
     private boolean isRefusal(Refused error) {
@@ -181,7 +208,7 @@ final class BranchOutcomes {
     // The last look is a read, so a manual retry of this run repeats it.
     private void lookAgain() {
         int pauses = 0;
-        while (!failures().isEmpty() && (call.kind() == StepKind.ALL || firstResult() == null)) {
+        while (!hasEnough() && mayRecover()) {
             var failures = failures();
             var request = Json.object();
             failures.forEach(one -> request.withArrayProperty(Branches.RUNS).add(one.run()));
@@ -224,7 +251,7 @@ final class BranchOutcomes {
             return null;
         }
         return switch (StepKind.of(step)) {
-            case NEXT -> step.target().equals(Names.TASK_COMPLETED) ? value : null;
+            case NEXT -> WaitKey.isAboutTask(step.target(), step.request(), value) ? value : null;
             case BRANCH, FAILURES -> value.has(WaitKey.DECIDED_BY) ? value : null;
             default -> null;
         };

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import kontor.kernel.Limits;
+import kontor.kernel.message.Wire;
 import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.SecretParts;
 import kontor.kernel.model.Sizes;
-import kontor.kernel.model.VerbModel;
 import kontor.kernel.run.BranchPlan;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.RunHost;
@@ -18,12 +18,18 @@ import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.SecretResults;
 import kontor.kernel.run.SecretResults.Place;
 import kontor.kernel.run.StepArguments;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.replay.RunJournal;
 import kontor.kernel.run.replay.Steps;
 import kontor.sdk.KontorException;
+import kontor.sdk.Lambdas.Answer;
+import kontor.sdk.Lambdas.Computation;
+import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Rule.Guarantee;
 import kontor.sdk.spi.Code;
+import kontor.sdk.words.Branching;
+import kontor.sdk.words.CompletedBranches;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BranchSteps {
     private static final String FORM = "form";
+    private static final String SCOPE = "scope";
 
     private final boolean answers;
     private final RunHost host;
@@ -52,10 +59,10 @@ public final class BranchSteps {
         var form = form(call);
         var outcomes = outcomes(call);
         if (!call.options().isPartial()) {
-            outcomes.requireAll();
+            outcomes.requireEnough();
         }
         return IntStream.range(0, call.items().size())
-                .<@Nullable R>mapToObj(item -> value(outcomes.result(item), call.type(), form))
+                .<@Nullable R>mapToObj(item -> value(outcomes.result(item), call.typeOf(item), form))
                 .toList();
     }
 
@@ -67,16 +74,58 @@ public final class BranchSteps {
         var form = form(call);
         var outcomes = outcomes(call);
         if (!call.options().isPartial()) {
-            outcomes.requireOne();
+            outcomes.requireEnough();
         }
-        return value(outcomes.firstResult(), call.type(), form);
+        return value(outcomes.firstResult(), call.typeOf(0), form);
+    }
+
+    /** Runs branches that each have their own class. */
+    public List<?> together(List<Class<?>> types, List<Computation<?>> bodies) {
+        var items = IntStream.range(0, bodies.size()).boxed().toList();
+        JointUndoSteps.registerIfNeeded(steps);
+        return all(new BranchCall<Integer, @Nullable Object>(
+                StepKind.ALL,
+                "together",
+                items,
+                List.copyOf(types),
+                Branching.DEFAULT.keepCompleted(),
+                item -> bodies.get(item).run(),
+                bodies));
+    }
+
+    /**
+     * Runs the branches of a scope until one of them ends, and returns whether that is the first one, and has completed.
+     *
+     * @param code the author's lambda
+     */
+    @SuppressWarnings("NullAway") // Void has only null.
+    public boolean scope(Object code, List<Task> bodies) {
+        var items = List.of("body", "cancellation").subList(0, bodies.size());
+        Answer<String, Void> body = item -> {
+            bodies.get(items.indexOf(item)).run();
+            return null;
+        };
+        var call = new BranchCall<String, Void>(
+                StepKind.ALL,
+                SCOPE,
+                items,
+                List.of(Void.class),
+                Branching.DEFAULT.enough(1).failFast(),
+                body,
+                code);
+        JointUndoSteps.registerIfNeeded(steps);
+        var form = form(call);
+        var outcomes = outcomes(call);
+        outcomes.requireEnoughOrCancelled();
+        var _ = value(outcomes.result(0), Void.class, form);
+        return outcomes.result(0) != null;
     }
 
     private <R extends @Nullable Object> @Nullable R value(@Nullable JsonNode result, Class<R> type, Form form) {
         if (result == null) {
             return null;
         }
-        steps.seen().takeFrom(result, name -> steps.code().verb(name) instanceof VerbModel verb ? verb.name() : name);
+        steps.seen().takeFrom(result, steps::currentNameOf);
         writes.takeFrom(result);
         var value = result.path(Branches.VALUE);
         steps.arguments().see(type);
@@ -101,7 +150,7 @@ public final class BranchSteps {
     }
 
     private Form form(BranchCall<?, ?> call) {
-        var own = BranchValues.form(call.type());
+        var own = call.form();
         var before = journal.recordedAt(journal.next());
         return new Form(before == null ? own : before.request().path(FORM).asText(), own);
     }
@@ -111,17 +160,24 @@ public final class BranchSteps {
     private <T, R extends @Nullable Object> BranchOutcomes outcomes(BranchCall<T, R> call) {
         requireAllowed(call);
         if (!call.items().isEmpty()) {
-            steps.arguments().branching(call.kind(), call.body());
+            steps.arguments().branching(call.kind(), call.code());
         }
         if (steps.levels().isNext(journal.next())) {
             branch(call);
         }
         int step = journal.next();
-        var summary = await(call);
-        var outcomes = new BranchOutcomes(call, summary, answers, host, steps);
-        if (summary.has(Branches.STOPPED) && steps.has(Guarantee.AWAIT_STOPPED_BRANCHES)) {
-            JointUndoSteps.awaitStopped(
-                    step, outcomes.stopped(BranchPlan.of(Objects.requireNonNull(journal.recordedAt(step)))), steps);
+        var request = request(call);
+        var plan = BranchPlan.of(call.kind(), request);
+        var summary = await(call, request, plan);
+        var outcomes = new BranchOutcomes(call, plan, summary, answers, host, steps);
+        if (plan.others() == BranchPlan.Others.STOPPED_WITH_COMMANDS) {
+            if (outcomes.stopped().contains(0)) {
+                JointUndoSteps.awaitBody(step, steps);
+            }
+        } else if (summary.has(Branches.STOPPED)
+                && plan.others() == BranchPlan.Others.STOPPED
+                && (plan.join() != null || steps.has(Guarantee.AWAIT_STOPPED_BRANCHES))) {
+            JointUndoSteps.awaitStopped(step, outcomes.stopped(), steps);
         }
         outcomes.requireComplete();
         return outcomes;
@@ -132,10 +188,22 @@ public final class BranchSteps {
             throw invalid(call.title() + " was given " + call.items().size() + " items; at most " + Limits.BRANCHES
                     + " are taken. Give each branch several, or use each(...)");
         }
+        var join = call.options().join();
+        if (join.enough() > 0
+                && (call.kind() == StepKind.FIRST
+                        || join.enough() > call.items().size())) {
+            throw invalid(call.title() + " was given enough(" + join.enough() + ") and "
+                    + call.items().size() + " items; expected all(...) with at least as many items");
+        }
+        if (join.leavesOthers()
+                && (call.options().atOnce() < call.items().size()
+                        || call.options().completed() == CompletedBranches.UNDO_WITH_PARENT)) {
+            throw invalid(call.title() + " was given leavingOthers(), which needs atOnce("
+                    + call.items().size() + ") for its items, and does not combine with undoWithParent()");
+        }
     }
 
-    private JsonNode await(BranchCall<?, ?> call) {
-        var request = request(call);
+    private JsonNode await(BranchCall<?, ?> call, ObjectNode request, BranchPlan plan) {
         if (call.items().isEmpty()) {
             return steps.send(call.kind(), "", request, _ -> Json.object());
         }
@@ -144,11 +212,7 @@ public final class BranchSteps {
         if (until != null && journal.compensations().isCompensating()) {
             request.putIfAbsent(BranchPlan.UNTIL, Json.of(until));
         }
-        return steps.suspend(
-                call.kind(),
-                "",
-                request,
-                step -> new Suspension.Branch(step, BranchPlan.of(call.kind(), request), until));
+        return steps.suspend(call.kind(), "", request, step -> new Suspension.Branch(step, plan, until));
     }
 
     // A step is known by its items. Other code may have other options, and may read the results as another class.
@@ -158,7 +222,10 @@ public final class BranchSteps {
         if (before != null && StepArguments.without(before) instanceof ObjectNode recorded) {
             request.setAll(recorded);
         } else {
-            request.put(BranchPlan.AT_ONCE, call.options().atOnce()).put(FORM, BranchValues.form(call.type()));
+            request.put(BranchPlan.AT_ONCE, call.options().atOnce()).put(FORM, call.form());
+            if (!call.options().join().equals(Branching.Join.PLAIN)) {
+                request.set(BranchPlan.JOIN, Wire.tree(earlyEndOf(call)));
+            }
         }
         var items = request.putArray(BranchPlan.ITEMS);
         IntStream.range(0, call.items().size()).forEach(item -> items.add(item(call, item, before)));
@@ -168,6 +235,14 @@ public final class BranchSteps {
                     + "; pass ids, and let each branch read its own data");
         }
         return request;
+    }
+
+    private static BranchPlan.EarlyEnd earlyEndOf(BranchCall<?, ?> call) {
+        var join = call.options().join();
+        var others = call.word().equals(SCOPE)
+                ? BranchPlan.Others.STOPPED_WITH_COMMANDS
+                : join.leavesOthers() ? BranchPlan.Others.LEFT : BranchPlan.Others.STOPPED;
+        return new BranchPlan.EarlyEnd(join.enough(), join.failsFast(), others);
     }
 
     private static JsonNode item(BranchCall<?, ?> call, int item, @Nullable StepRecord before) {
@@ -197,9 +272,11 @@ public final class BranchSteps {
         }
         steps.end(false, () -> {
             var value = StepResults.stored(
-                    call.body().run(call.items().get(item)), call.type(), "branch " + item + " of " + call.title());
-            ObjectNode result = Json.object().set(Branches.VALUE, SecretParts.without(call.type(), value));
-            if (journal.secrets().keep(new Place(parent, steps.runId()), call.type(), value)) {
+                    call.body().run(call.items().get(item)),
+                    call.typeOf(item),
+                    "branch " + item + " of " + call.title());
+            ObjectNode result = Json.object().set(Branches.VALUE, SecretParts.without(call.typeOf(item), value));
+            if (journal.secrets().keep(new Place(parent, steps.runId()), call.typeOf(item), value)) {
                 result.put(SecretResults.MARK, steps.runId());
             }
             // A parent on an older node would give such a message to its next wait, which no later replay could follow.
@@ -207,6 +284,9 @@ public final class BranchSteps {
                 steps.seen().addTo(result);
             }
             writes.addTo(result);
+            if (BranchPlan.of(step).others() == BranchPlan.Others.LEFT) {
+                result.put(Branches.LEFT, true);
+            }
             return steps.withDecider(steps.personal().withQuotations(result));
         });
     }

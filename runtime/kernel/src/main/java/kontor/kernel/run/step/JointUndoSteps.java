@@ -21,9 +21,25 @@ public final class JointUndoSteps {
 
     /** The same for branches, which the rule's guarantees decide about if the author has not. */
     static void register(Branching options, Steps steps) {
-        boolean isJoint =
-                !options.isChosen() && steps.has(Guarantee.UNDO_BRANCHES) && takes(StepKind.UNDO_BRANCHES, steps);
+        boolean isJoint = !options.isChosen()
+                && !options.join().leavesOthers()
+                && steps.has(Guarantee.UNDO_BRANCHES)
+                && takes(StepKind.UNDO_BRANCHES, steps);
         register(isJoint ? CompletedBranches.UNDO_WITH_PARENT : options.completed(), steps);
+    }
+
+    /** The same for the branches of {@code scope} and {@code together}, whose compensations count like the run's own in every edition. */
+    static void registerIfNeeded(Steps steps) {
+        register(
+                takes(StepKind.UNDO_BRANCHES, steps) ? CompletedBranches.UNDO_WITH_PARENT : CompletedBranches.KEEP,
+                steps);
+    }
+
+    /** Waits until the stopped body of a scope has ended. Even if it has no compensation, its command may have one. */
+    static void awaitBody(int step, Steps steps) {
+        if (!steps.journal().compensations().isCompensating()) {
+            compensate(JointUndo.ofStopped(step, List.of(0)), steps);
+        }
     }
 
     /** Waits until the branches that a step has stopped have ended, and with that their compensations. */

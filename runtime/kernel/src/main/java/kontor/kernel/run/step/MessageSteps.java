@@ -8,21 +8,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import kontor.kernel.Limits;
+import kontor.kernel.flow.FlowControl;
+import kontor.kernel.flow.GateId;
+import kontor.kernel.flow.RunKeys;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Message.ReplyTo;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Refusal;
+import kontor.kernel.message.Wire;
 import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Misfits;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.model.WebhookWords;
+import kontor.kernel.run.FailureReports;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.Outgoing;
 import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.replay.Steps;
 import kontor.sdk.KontorException;
@@ -71,6 +77,76 @@ public final class MessageSteps {
                 .asText();
     }
 
+    /** Sends the message that continues the run, and completes the run in the same record. Never returns. */
+    public <P> void continueAs(Verb<P> verb, P payload) {
+        var journal = steps.journal();
+        if (!steps.levels().isRoot()
+                || journal.compensations().isCompensating()
+                || ticket.message().replyTo() != null
+                || isCommand()
+                || rule.flow().collect() instanceof FlowControl.Batch) {
+            throw misplaced(
+                    "is not allowed in a branch, a scope, a row, an undo, a batch or the rule of a command; call it in the rule's own body, or use send(...)");
+        }
+        var data = checked(verb, payload);
+        boolean hasWorked = journal.next()
+                > (journal.recordedAt(0) instanceof StepRecord first && StepKind.INHERITED.is(first) ? 1 : 0);
+        var _ = steps.send(StepKind.CONTINUE, verb.name(), data, step -> {
+            // Like a loop within one run, a chain of continuations may go on for as long as each does some work.
+            var message = message(
+                    verb,
+                    data,
+                    step,
+                    hasWorked && !FailureReports.follows(ticket.message())
+                            ? 0
+                            : steps.chain().sends(),
+                    null);
+            var subject = ticket.run().subject();
+            if (!isLocal(verb, data) && !message.subject().equals(subject)) {
+                throw misplaced(
+                        "was given a message about '" + message.subject() + "'; expected one about the run's subject '"
+                                + subject + "', or without a subject. Use send(...) for another");
+            }
+            var handover = steps.seen().handOver(ticket.message(), passesTurnTo(verb));
+            steps.outgoing(new Outgoing(message.about(subject), true, null));
+            return Wire.tree(handover);
+        });
+        steps.end(false, () -> Json.of(null));
+    }
+
+    private boolean isCommand() {
+        return steps.code().verb(ticket.message().type()) instanceof VerbModel own
+                && own.kind() == VerbModel.Kind.COMMAND
+                && rule.answers();
+    }
+
+    /** Whether the rules of a continuation have this rule's exclusive turn. The events that wait for it must not start runs in between. */
+    private boolean passesTurnTo(Verb<?> verb) {
+        var model = host.model();
+        var next = model.rulesFor(verb.name()).stream()
+                .filter(one -> one.listens() instanceof RuleModel.Listens.To)
+                .toList();
+        if (next.size() != 1) {
+            throw misplaced("was given " + verb.name() + ", to which " + next.size()
+                    + " rules listen; expected one. Declare a verb for the continuation alone");
+        }
+        var scope = GateId.scopeOfTurn(model, rule);
+        boolean sharesTurn = next.getFirst().flow().exclusive()
+                && GateId.scopeOfTurn(model, next.getFirst()).equals(scope);
+        if (!sharesTurn
+                && model.rules().stream()
+                        .anyMatch(one -> one.flow().openRuns().areJoined()
+                                && GateId.scopeOfTurn(model, one).equals(scope))) {
+            throw misplaced("leads to " + next.getFirst().name()
+                    + ", which events could not join; give both rules exclusiveWith(...) with the same name");
+        }
+        return sharesTurn;
+    }
+
+    private static KontorException misplaced(String problem) {
+        return new KontorException(Code.INVALID_CONTINUATION, "continueAs(...) " + problem);
+    }
+
     public <P> String act(Action<P> action, P payload, @Nullable Instant at) {
         requireAnswering(action);
         return send(action, payload, at);
@@ -94,8 +170,34 @@ public final class MessageSteps {
                         command.name() + " for '" + message.subject() + "' waits for itself: "
                                 + String.join(" -> ", chain) + "; answer without asking back");
             }
+            requireOtherTurn(answering, message, chain);
             steps.outgoing(new Outgoing(message, isLocal(command, data), null));
         });
+    }
+
+    /** Refuses a command that would wait for the turn of a run which waits for its answer. */
+    private void requireOtherTurn(RuleModel answering, Message command, List<String> chain) {
+        var model = host.model();
+        var group = answering.flow().openRuns().turnGroup();
+        if (group == null) {
+            return;
+        }
+        var key = RunKeys.orDefault(model, answering, command).turn();
+        for (var link : chain) {
+            var parts = link.split("\\|", 2);
+            if (model.rule(parts[0]) instanceof RuleModel asker
+                    && group.equals(asker.flow().openRuns().turnGroup())
+                    && key.equals(
+                            link.equals(chain.getLast())
+                                    ? RunKeys.orDefault(model, asker, steps.message())
+                                            .turn()
+                                    : asker.flow().turnKey() == null ? parts[1] : null)) {
+                throw new KontorException(
+                        Code.WAITS_FOR_ITSELF,
+                        command.type() + " waits for the turn '" + group + "', which " + asker.name()
+                                + " keeps until it has the answer; call a method instead, or send an event");
+            }
+        }
     }
 
     private <P> JsonNode checked(Verb<P> verb, P payload) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import kontor.kernel.guard.StackTraces;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
@@ -19,6 +20,7 @@ import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.SecretResults;
 import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepProgress;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.replay.CallAttempts;
 import kontor.kernel.run.replay.Excerpts;
@@ -110,10 +112,14 @@ public final class OwnSteps {
     }
 
     private static void requireTimeout(OwnStep step) {
-        var timeout = step.policy().timeout();
-        if (timeout != null && !timeout.isPositive()) {
+        requirePositive(step, "timeout", step.policy().timeout());
+        requirePositive(step, "heartbeat", step.heartbeat());
+    }
+
+    private static void requirePositive(OwnStep step, String what, @Nullable Duration time) {
+        if (time != null && !time.isPositive()) {
             throw new KontorException(
-                    Code.INVALID_STEP, step.title() + " has the timeout " + timeout + "; expected a positive one");
+                    Code.INVALID_STEP, step.title() + " has the " + what + " " + time + "; expected a positive one");
         }
     }
 
@@ -142,17 +148,26 @@ public final class OwnSteps {
             int failures,
             Instant began,
             int attempts,
-            @Nullable String arguments) {
+            @Nullable String arguments,
+            @Nullable JsonNode progress) {
         ObjectNode notes() {
             var notes = Json.object().put(KEY, key);
             if (arguments != null) {
                 notes.put(StepArguments.MEMBER, arguments);
             }
+            if (progress != null) {
+                notes.set(StepProgress.MEMBER, progress);
+            }
             return failures == 0 ? notes : notes.put(FAILURES, failures);
         }
 
         Tried failed() {
-            return new Tried(key, failures + 1, began, attempts, arguments);
+            return new Tried(key, failures + 1, began, attempts, arguments, progress);
+        }
+
+        /** A step that has got further has all its attempts again. */
+        Tried at(@Nullable JsonNode position) {
+            return Objects.equals(position, progress) ? this : new Tried(key, 0, began, attempts, arguments, position);
         }
     }
 
@@ -164,7 +179,8 @@ public final class OwnSteps {
                 before == null ? 0 : before.request().path(FAILURES).asInt(),
                 before == null ? host.clock() : before.startedAt(),
                 CallAttempts.attempts(before),
-                steps.arguments().recorded(step.kind(), step.name(), body));
+                steps.arguments().recorded(step.kind(), step.name(), body),
+                before == null ? null : before.request().get(StepProgress.MEMBER));
         journal.addOpen(tried.notes(), tried.began(), tried.attempts());
         journal.flush();
         var given = host.provisions();
@@ -180,6 +196,10 @@ public final class OwnSteps {
                 given.resources(),
                 steps.callerFiles(),
                 tried.began());
+        code.progress()
+                .begin(
+                        tried.progress(),
+                        position -> journal.openRecord(tried.at(position).notes(), tried.began(), tried.attempts()));
         // An attempt that is not counted as a failure was cut off, or has ended in doubt.
         code.doubt().set(step.kind() == StepKind.SQL && (replaced != null || tried.attempts() > tried.failures() + 1));
         return switch (journal.secrets().struck(execute(code))) {
@@ -187,7 +207,8 @@ public final class OwnSteps {
             case Ending.Refused(var reason) -> recorded(new Refused(Code.REFUSED_BY_RULE, reason), tried);
             case Ending.Failed(var error, var detail, var trace)
             when code.doubt().get() -> throw end(new End.Threw(error, detail + IN_DOUBT, trace));
-            case Ending.Failed failed -> failed(step, failed, tried.failed());
+            case Ending.Failed failed ->
+                failed(step, failed, tried.at(code.progress().position()).failed());
             case Ending.Faulty faulty ->
                 throw end(new End.Stopped(faulty.code(), faulty.detail(), orHere(faulty.stackTrace())));
         };
@@ -204,6 +225,7 @@ public final class OwnSteps {
     private Outcome returned(OwnStep step, JsonNode value, Tried tried, boolean isRetry) {
         var shown = SecretParts.without(step.type(), value);
         var notes = tried.notes();
+        notes.remove(StepProgress.MEMBER);
         // The retry of a transaction may find its result in the database, which has it without secrets.
         if (isRetry && step.kind() == StepKind.SQL && shown.equals(value)) {
             journal.lostSecrets().note(step.type(), value);
@@ -222,7 +244,7 @@ public final class OwnSteps {
 
     private @Nullable Duration timeout(OwnStep step) {
         var own = step.policy().timeout();
-        return own == null && rule.options().timeout() == null ? DEFAULT_TIMEOUT : own;
+        return own == null && step.heartbeat() == null && rule.options().timeout() == null ? DEFAULT_TIMEOUT : own;
     }
 
     private Outcome failed(OwnStep step, Ending.Failed failed, Tried tried) {

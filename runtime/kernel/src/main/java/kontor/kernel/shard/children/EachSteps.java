@@ -17,8 +17,10 @@ import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.WriteSizes;
+import kontor.kernel.run.BranchPlan;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.Branches.Stop;
+import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.JointUndo;
 import kontor.kernel.run.RandomTokens;
 import kontor.kernel.shard.EachPage;
@@ -317,9 +319,8 @@ public final class EachSteps {
         var ended = Branches.ended(index, item, end.run(), end.outcome(), end.startedAt(), now.date());
         out.event(new ShardEvent.Stepped(each.run, List.of(ended)));
         var plan = Objects.requireNonNull(each.state.branches());
-        var isFirst = plan.first() && end.outcome() instanceof Done;
-        if (isFirst || plan.bytes() > Limits.BRANCH_RESULTS) {
-            stop(each.run, each.step, isFirst ? Stop.FIRST_RESULT : Stop.RESULTS_TOO_LARGE, now, out);
+        if (reasonToStop(plan, each.state, end.outcome()) instanceof Stop why) {
+            stop(each.run, each.step, why, now, out);
             return false;
         }
         if (each.template != null && each.state.hasRoomForBranch()) {
@@ -328,10 +329,24 @@ public final class EachSteps {
         return true;
     }
 
-    /** Ends a step before all its branches have, and cancels those under way. */
+    private static @Nullable Stop reasonToStop(BranchPlan plan, EachState state, Outcome last) {
+        if (last instanceof Done && plan.endsWithResult(state.completed())) {
+            return Stop.FIRST_RESULT;
+        }
+        if (plan.bytes() > Limits.BRANCH_RESULTS) {
+            return Stop.RESULTS_TOO_LARGE;
+        }
+        return last instanceof Refused && plan.endsWithFailure(state.failed()) ? Stop.FAILURE : null;
+    }
+
+    /** Ends a step before all its branches have, and cancels those under way unless its plan leaves them. */
     public void stop(String run, int step, Stop why, Moment now, Out out) {
         var each = Objects.requireNonNull(open.get(key(run, step)));
-        cancel(run, step, Branches.stopper(run), false, now, out);
+        var others = Objects.requireNonNull(each.state.branches()).others();
+        if (others != BranchPlan.Others.LEFT) {
+            var by = Branches.stopper(run);
+            cancel(run, step, others == BranchPlan.Others.STOPPED ? by : Cancellations.ofScope(by), false, now, out);
+        }
         end(each, new Done(Branches.stopped(summary(each.state), why)), now, out);
     }
 }

@@ -8,6 +8,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.BatchSteps;
+import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -37,7 +38,7 @@ public final class LoadedRun {
     private boolean needsConsent;
 
     private int last = -1;
-    private int lastCommand = -1;
+    private @Nullable StepRecord lastCommand;
     private StepKind lastKind = StepKind.UNKNOWN;
     private @Nullable StepRecord task;
     private boolean undos;
@@ -80,7 +81,7 @@ public final class LoadedRun {
             task = AwaitedTask.after(task, step);
         }
         if (StepKind.ASK.is(step)) {
-            lastCommand = step.index();
+            lastCommand = step;
         }
         if (step.outcome() == null) {
             open.add(step.index());
@@ -114,7 +115,8 @@ public final class LoadedRun {
 
     /** Whether it has certainly taken no step, so that another run may go before it. */
     public boolean isUntouched() {
-        return previous != PreviousAttempt.INTERRUPTED && (last < 0 || (last == 0 && lastKind == StepKind.DISCARDED));
+        return previous != PreviousAttempt.INTERRUPTED
+                && (last < 0 || (last == 0 && (lastKind == StepKind.DISCARDED || lastKind == StepKind.INHERITED)));
     }
 
     /** Returns what precedes its next attempt if it stops now, between two steps. */
@@ -133,7 +135,12 @@ public final class LoadedRun {
 
     /** Whether it has sent a command that has not been answered. */
     public boolean asks() {
-        return lastCommand >= 0 && isOpen(lastCommand);
+        return lastCommand != null && isOpen(lastCommand.index());
+    }
+
+    /** Returns the step of that command if the run's cancellation extends to it; otherwise null. */
+    public @Nullable StepRecord unwantedCommand() {
+        return asks() && compensationMarker == null && Cancellations.ofCommands(run) != null ? lastCommand : null;
     }
 
     /** Whether it waits for runs that it has started: a command, the rows of an {@code each}, or branches. */

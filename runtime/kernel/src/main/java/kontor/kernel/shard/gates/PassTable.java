@@ -30,6 +30,7 @@ public final class PassTable {
     private final Askers askers;
     private final Map<String, Pass> passes = new LinkedHashMap<>();
     private final Map<String, Long> queued = new HashMap<>();
+    private final JoiningRuns joining = new JoiningRuns();
 
     public PassTable(ShardContext context, Outbox outbox, Gates gates, AdmittedRuns admitted, Askers askers) {
         this.context = context;
@@ -45,6 +46,10 @@ public final class PassTable {
         if (pass.status() == Status.ADMITTED || pass.ends()) {
             admitted.add(pass.run(), pass.ends());
         }
+    }
+
+    JoiningRuns joining() {
+        return joining;
     }
 
     boolean isEmpty() {
@@ -148,14 +153,18 @@ public final class PassTable {
     void drop(Pass pass, Instant now, Out out) {
         release(pass, List.of(), false, now, out);
         askers.remove(pass.run());
-        count(passes.remove(pass.run()), -1);
+        var before = passes.remove(pass.run());
+        count(before, -1);
+        joining.moved(before, null, out);
         out.event(new ShardEvent.FlowMoved(pass.name(), null));
     }
 
     // --- storing
 
     void save(Pass pass, Out out) {
-        count(passes.put(pass.run(), pass), -1);
+        var before = passes.put(pass.run(), pass);
+        count(before, -1);
+        joining.moved(before, pass, out);
         count(pass, 1);
         out.event(new ShardEvent.FlowMoved(pass.name(), pass));
     }

@@ -22,6 +22,7 @@ import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.run.BatchSteps;
+import kontor.kernel.run.Handover;
 import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -206,7 +207,11 @@ public final class Passes {
         var limits = Routes.limits(context.model(), rule, keys, throttled);
         route.addAll(limits);
         var item = isNew && run.row() == null ? Routes.item(rule, loaded.message) : null;
-        terms = new Pass.Terms(Routes.lane(limits, run), keys.priority(), item, terms.start(), throttled, exclusive);
+        var entry = isNew && Handover.passesTurn(loaded.steps)
+                ? Pass.Entry.CONTINUES
+                : item != null && rule.flow().openRuns().areJoined() ? Pass.Entry.JOINS : null;
+        terms = new Pass.Terms(
+                Routes.lane(limits, run), keys.priority(), item, terms.start(), throttled, exclusive, entry);
         return Pass.queued(run, List.copyOf(route), held, terms);
     }
 
@@ -348,6 +353,10 @@ public final class Passes {
             reads.changed(pass.run());
         }
         if (pass != null) {
+            if (pass.terms().entry() == Pass.Entry.JOINS) {
+                passes.joining().admitted(pass, now, out);
+                reads.changed(pass.run());
+            }
             passes.next(
                     (admit.supersedes() == null ? pass : pass.superseding(admit.supersedes())).advanced(), now, out);
         } else {
@@ -355,6 +364,19 @@ public final class Passes {
             admit.batch().stream()
                     .skip(1)
                     .forEach(member -> outbox.signal(member.shard(), new GateSignal.Requeue(member.run()), now, out));
+        }
+    }
+
+    /** Completes the queued runs of the events that a run has received while it has their turn. */
+    public void received(String run, List<String> messages, Instant now, Out out) {
+        if (!messages.isEmpty() && passes.of(run) instanceof Pass holder && holder.holdsTurn()) {
+            for (var message : messages) {
+                if (passes.joining().received(holder.route().getFirst().gate(), message, context.model(), out)
+                        instanceof Pass joined) {
+                    passes.release(joined, List.of(), false, now, out);
+                    passes.due(joined.ending(new Outcome.Done(MergedRun.joined(run))), out);
+                }
+            }
         }
     }
 
@@ -377,11 +399,17 @@ public final class Passes {
     // --- the shard's life
 
     public void recover(List<FlowRow> rows, Instant now, Out out) {
+        passes.joining().recover(rows);
         for (var row : rows) {
             switch (row) {
                 case GateEntry entry -> gates.recover(entry);
                 case Notice notice -> notices.recover(notice);
-                case TransactionRow _, TurnRow _, FlowRow.Visiting _ -> {
+                case TransactionRow _,
+                        TurnRow _,
+                        FlowRow.Visiting _,
+                        FlowRow.Overtaking _,
+                        FlowRow.Cancellable _,
+                        FlowRow.UnwantedCommand _ -> {
                     // Other parts recover these.
                 }
                 case Pass pass -> {

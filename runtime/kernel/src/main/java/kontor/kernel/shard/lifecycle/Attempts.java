@@ -6,6 +6,7 @@ import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
+import kontor.kernel.run.Handover;
 import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Progress;
@@ -30,6 +31,7 @@ import kontor.kernel.shard.core.Transition;
 import kontor.kernel.shard.entities.Coordinator;
 import kontor.kernel.shard.gates.PassTable;
 import kontor.kernel.shard.gates.Passes;
+import kontor.kernel.shard.messages.Inbox;
 import kontor.kernel.shard.scheduling.Runs;
 import kontor.kernel.where.WaitAddress;
 import kontor.sdk.spi.Code;
@@ -47,6 +49,7 @@ public final class Attempts {
     private final RunCompletion completion;
     private final Coordinator coordinator;
     private final PageVisits visits;
+    private final Inbox inbox;
 
     public Attempts(
             ShardContext context,
@@ -58,7 +61,9 @@ public final class Attempts {
             Runs runs,
             RunCompletion completion,
             Coordinator coordinator,
-            PageVisits visits) {
+            PageVisits visits,
+            Inbox inbox) {
+        this.inbox = inbox;
         this.visits = visits;
         this.coordinator = coordinator;
         this.context = context;
@@ -92,8 +97,18 @@ public final class Attempts {
         }
         // Before the sends, so that a command need not queue, and after them, for the messages that it must not pass.
         lendIfAsking(loaded, out);
-        progress.sends().forEach(send -> outbox.send(send, now, out));
+        passes.received(loaded.run.id(), progress.received(), now, out);
+        var last = progress.steps().isEmpty() ? null : progress.steps().getLast();
+        var continuation = last != null && StepKind.CONTINUE.is(last) ? last : null;
+        var sends = progress.sends();
+        sends.subList(0, sends.size() - (continuation == null ? 0 : 1)).forEach(send -> outbox.send(send, now, out));
+        if (continuation != null && !loaded.run.isCancelling()) {
+            inbox.continueAs(sends.getLast().message(), Handover.in(continuation), now, out);
+        }
         lendIfAsking(loaded, out);
+        if (!sends.isEmpty() && loaded.run.isCancelling()) {
+            completion.cancelCommand(loaded, now, out);
+        }
     }
 
     private void lendIfAsking(LoadedRun loaded, Out out) {
@@ -143,11 +158,21 @@ public final class Attempts {
             // It has sent a command on this shard, and given way to it.
             return;
         }
-        if (loaded.run.isCancelling() && !completion.windsDown(loaded.run)) {
+        if (loaded.run.isCancelling() && !completion.windsDown(loaded)) {
             completion.endCancelled(loaded, Moment.of(now), out);
             out.effect(new Effect.Abandon(run, token));
         } else if (!coordinator.holds(run)) {
             out.effect(new Effect.Recorded(run, token));
+        }
+    }
+
+    /** Records the progress of a long step. Its next failure then counts as the first. */
+    public void saved(ShardCommand.Saved saved, Out out) {
+        var loaded = current(saved.run(), saved.token());
+        if (loaded != null && loaded.isOpen(saved.step().index())) {
+            reads.changed(saved.run());
+            out.event(new ShardEvent.Stepped(saved.run(), List.of(saved.step())));
+            advanced(loaded, out);
         }
     }
 
@@ -162,7 +187,7 @@ public final class Attempts {
                 && !((reason instanceof Suspension.Reply
                                 || reason instanceof Suspension.Paused
                                 || reason instanceof Suspension.ReadAgain)
-                        && completion.windsDown(loaded.run))) {
+                        && completion.windsDown(loaded))) {
             completion.endCancelled(loaded, Moment.of(now), out);
             return;
         }
@@ -240,7 +265,7 @@ public final class Attempts {
         }
         // The cancellation was acknowledged, so it holds even if the body has finished. After an outage, it is unknown
         // whether the step has.
-        if (loaded.run.isCancelling() && !(end instanceof End.Unreachable && completion.windsDown(loaded.run))) {
+        if (loaded.run.isCancelling() && !(end instanceof End.Unreachable && completion.windsDown(loaded))) {
             completion.endCancelled(loaded, Moment.of(now), out);
             return;
         }

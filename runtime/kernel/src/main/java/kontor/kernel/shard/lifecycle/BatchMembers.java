@@ -71,6 +71,7 @@ public final class BatchMembers {
             case Follow follow -> read != null && follow(read, follow, now, out);
             case Inherit inherit -> inherit(read, inherit, now, out);
             case GateSignal.AwaitsParent child -> jointUndo.asked(read, child, Moment.of(now), out);
+            case GateSignal.Cancel cancel -> read != null && operations.cancelled(read, cancel.operation(), now, out);
             case Relay relay when UnusedBranches.concerns(relay) -> unused.loaded(read, relay, Moment.of(now), out);
             case Relay relay -> relayed(read, relay, now, out);
         };

@@ -17,6 +17,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.Undo;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Out;
@@ -134,6 +135,24 @@ public final class Operations {
         return applies;
     }
 
+    /** Applies the cancellation of a run that may have ended, or compensates already. Returns whether that has changed the run. */
+    boolean cancelled(ActiveRun read, OperationRecord operation, Instant now, Out out) {
+        var loaded = runs.find(read.run().id());
+        var run = loaded == null ? read.run() : loaded.run;
+        // A compensation that has failed needs an operator, who must still find the run.
+        boolean applies = (run.state().ended() ? run.state() == RunState.FAILED : !run.isCancelling())
+                && !Undo.isUnderWay(read.steps());
+        if (applies) {
+            cancel(
+                    new ActiveRun(run.operated(operation), read.message(), read.steps()),
+                    loaded,
+                    operation,
+                    Moment.of(now),
+                    out);
+        }
+        return applies;
+    }
+
     private boolean apply(ActiveRun read, OperationRecord operation, Object waiter, Instant now, Out out) {
         var loaded = runs.find(read.run().id());
         var run = loaded == null ? read.run() : loaded.run;
@@ -210,6 +229,7 @@ public final class Operations {
         if (completion.redelivers(active, now, out)) {
             return;
         }
+        completion.reopened(run, out);
         batches.tell(run.in(RunState.WAITING), active.steps(), now.clock(), out);
         var changed = new ArrayList<>(Doubts.waive(active.steps()));
         changed.addAll(Rereading.forget(active.steps(), now.date()));

@@ -2,6 +2,7 @@ package kontor.kernel.shard.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import kontor.kernel.flow.GateSignal;
@@ -16,6 +17,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.Cancellations;
+import kontor.kernel.run.FailureReports;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.Refusals;
@@ -34,6 +36,7 @@ import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.children.OpenPages;
 import kontor.kernel.shard.children.PageVisits;
 import kontor.kernel.shard.children.RowFailures;
+import kontor.kernel.shard.children.UnwantedCommands;
 import kontor.kernel.shard.core.AwaitedTask;
 import kontor.kernel.shard.core.LoadedRun;
 import kontor.kernel.shard.core.Moment;
@@ -42,6 +45,7 @@ import kontor.kernel.shard.core.PendingReads;
 import kontor.kernel.shard.core.ShardContext;
 import kontor.kernel.shard.core.Transition;
 import kontor.kernel.shard.gates.Batches;
+import kontor.kernel.shard.messages.CancellableRuns;
 import kontor.kernel.shard.messages.Listener;
 import kontor.kernel.shard.messages.Ticks;
 import kontor.kernel.shard.messages.Undelivered;
@@ -72,6 +76,8 @@ public final class RunCompletion {
     private final Runs runs;
     private final Ticks ticks;
     private final PageVisits visits;
+    private final CancellableRuns cancellable;
+    private final UnwantedCommands commands;
 
     public RunCompletion(
             ShardContext context,
@@ -82,7 +88,11 @@ public final class RunCompletion {
             Batches batches,
             Runs runs,
             Ticks ticks,
-            PageVisits visits) {
+            PageVisits visits,
+            CancellableRuns cancellable,
+            UnwantedCommands commands) {
+        this.cancellable = cancellable;
+        this.commands = commands;
         this.visits = visits;
         this.context = context;
         this.outbox = outbox;
@@ -169,6 +179,9 @@ public final class RunCompletion {
         } else if (loaded.hasUndos() && Undo.follows(error)) {
             beginCompensation(loaded, error, now, out);
         } else {
+            if (Cancellations.isReason(error)) {
+                withdrawTask(loaded, now, out);
+            }
             end(loaded, failOrRefuse(loaded, error), error, null, now, out);
         }
     }
@@ -235,9 +248,15 @@ public final class RunCompletion {
             var answer = shown == null ? outcome : new Done(shown);
             outbox.post(replyTo.shard(), new Envelope.Reply(replyTo.run(), replyTo.step(), answer), now, out);
         }
+        cancellable.ended(loaded.run, out);
         runs.leave(loaded, Status.SUSPENDED, now.clock(), out);
         reportToPage(loaded, now, out);
         ticks.ended(loaded.run, now, out);
+        if (state == RunState.FAILED
+                && FailureReports.of(context.model(), loaded.run, loaded.message, loaded.nextStep(), now.date())
+                        instanceof Message report) {
+            outbox.send(new RunHost.Outgoing(report, false, null), now.clock(), out);
+        }
         visits.changed(loaded.run.id(), out);
         // A failed run may still be retried, or cancelled with undo.
         if (state != RunState.FAILED) {
@@ -334,17 +353,30 @@ public final class RunCompletion {
             runs.moved(loaded, Cancellations.begun(loaded.run), null, out);
         } else if (loaded.token > 0) {
             out.event(new ShardEvent.Moved(loaded.run));
-            out.effect(windsDown(loaded.run) ? new Effect.RequestStop(id) : new Effect.RequestCancel(id));
-        } else if (windsDown(loaded.run) && loaded.mayOweUndo()) {
+            out.effect(windsDown(loaded) ? new Effect.RequestStop(id) : new Effect.RequestCancel(id));
+            cancelCommand(loaded, now.clock(), out);
+        } else if (windsDown(loaded) && loaded.mayOweUndo()) {
             runs.moved(loaded, loaded.run, null, out);
+            cancelCommand(loaded, now.clock(), out);
         } else {
             endCancelled(loaded, now, out);
         }
     }
 
-    /** Whether a cancelled run finishes the step that it is at, because an {@code undo} may follow it. */
-    boolean windsDown(RunRecord run) {
-        return Cancellations.wantUndo(run) && context.model().mayUndo(run);
+    /** Whether a cancelled run finishes the step that it is at, because an {@code undo} may follow it, or its command has to compensate. */
+    boolean windsDown(LoadedRun loaded) {
+        return Cancellations.wantUndo(loaded.run)
+                && (context.model().mayUndo(loaded.run) || loaded.unwantedCommand() != null);
+    }
+
+    /** Cancels the open command of a cancelled run, if the cancellation extends to it. */
+    void cancelCommand(LoadedRun loaded, Instant now, Out out) {
+        commands.cancelFor(loaded, now, out);
+    }
+
+    /** Notes that an operator retries a run which had ended. */
+    void reopened(RunRecord run, Out out) {
+        cancellable.opened(run, out);
     }
 
     void endCancelled(LoadedRun loaded, Moment now, Out out) {
@@ -386,6 +418,7 @@ public final class RunCompletion {
         var dismissed = run.ended(context.after(transition, run).state(), now.date(), run.error(), run.result());
         reads.changed(run.id());
         out.event(new ShardEvent.Moved(dismissed));
+        cancellable.ended(dismissed, out);
         visits.keep(loaded, now, out);
     }
 
@@ -393,14 +426,17 @@ public final class RunCompletion {
     public void cancelPage(Envelope.PageCancelled cancelled, Moment now, Out out) {
         var operation =
                 new OperationRecord(cancelled.undo() ? Operation.UNDO : Operation.CANCEL, cancelled.by(), now.date());
-        for (var run : pages.runs(cancelled)) {
-            var loaded = runs.find(run);
-            if (loaded != null) {
-                cancel(loaded, operation, now, out);
-            } else {
-                out.event(new ShardEvent.Cancelling(run, operation));
-                reads.answered(run);
-            }
+        pages.runs(cancelled).forEach(run -> cancelOpen(run, operation, now, out));
+    }
+
+    /** Cancels a run that has not ended. */
+    public void cancelOpen(String run, OperationRecord operation, Moment now, Out out) {
+        var loaded = runs.find(run);
+        if (loaded != null) {
+            cancel(loaded, operation, now, out);
+        } else {
+            out.event(new ShardEvent.Cancelling(run, operation));
+            reads.answered(run);
         }
     }
 }

@@ -97,6 +97,9 @@ public final class SuspendedRuns {
         if (Batches.follows(active)) {
             return;
         }
+        if (run.isCancelling()) {
+            completion.cancelCommand(toEnd(active), now, out);
+        }
         if (run.state() == RunState.RUNNING) {
             proceed(active, now, out);
         } else if (Transition.UNBLOCK.appliesTo(run.phase())) {
@@ -182,6 +185,9 @@ public final class SuspendedRuns {
         if (run.isCancelling() && !finishesItsStep(active)) {
             cancel(active, Moment.of(now), out);
             return;
+        }
+        if (run.isCancelling()) {
+            completion.cancelCommand(toEnd(active), now, out);
         }
         if (Batches.follows(active) || passedGates(active, now, out)) {
             return;
@@ -357,7 +363,8 @@ public final class SuspendedRuns {
 
     /** Whether a cancelled run continues up to the {@code undo} of a step that may have had its effect. */
     private boolean finishesItsStep(ActiveRun active) {
-        return completion.windsDown(active.run()) && toEnd(active).mayOweUndo();
+        var loaded = toEnd(active);
+        return completion.windsDown(loaded) && loaded.mayOweUndo();
     }
 
     private LoadedRun toEnd(ActiveRun active) {

@@ -49,7 +49,9 @@ public final class UnusedBranches {
     /** Takes the report of a branch that has ended after its parent stopped waiting. */
     public void late(Envelope.PageDone done, Moment now, Out out) {
         var branch = done.branch();
-        if (branch != null && branch.undos()) {
+        if (branch != null
+                && branch.undos()
+                && !(branch.outcome() instanceof Outcome.Done(var result) && result.has(Branches.LEFT))) {
             var stop = new OperationRecord(Operation.CANCEL, Branches.stopper(done.run()), now.date());
             notices.add(
                     new Relay(done.run(), List.of(), stop, branch.run(), shardOf(done.run(), done.step(), done.page())),

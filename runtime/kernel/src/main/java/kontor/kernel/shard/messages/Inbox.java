@@ -16,9 +16,11 @@ import kontor.kernel.message.TraceContext;
 import kontor.kernel.model.Guarantees;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.run.Handover;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Effect.Result;
@@ -51,6 +53,7 @@ public final class Inbox {
     private final Participants participants;
     private final RunQueue queue;
     private final EventPlaces events;
+    private final CancellableRuns cancellable;
 
     // The hashes of messages by their identities.
     private final RecentValues recent = new RecentValues();
@@ -63,7 +66,9 @@ public final class Inbox {
             Runs runs,
             Participants participants,
             RunQueue queue,
-            EventPlaces events) {
+            EventPlaces events,
+            CancellableRuns cancellable) {
+        this.cancellable = cancellable;
         this.events = events;
         this.participants = participants;
         this.context = context;
@@ -116,15 +121,26 @@ public final class Inbox {
      * including one that was sent with or after this message but reached another shard sooner.
      */
     public ShardEvent.Accepted accept(Message given, @Nullable Instant sent, Moment now, Out out) {
+        return accept(given, sent, List.of(), now, out);
+    }
+
+    /** Accepts the message with which a run of this shard continues. */
+    public void continueAs(Message message, Handover handover, Instant now, Out out) {
+        var _ = accept(message, null, List.of(handover.asFirstStep(now)), Moment.of(now), out);
+    }
+
+    private ShardEvent.Accepted accept(
+            Message given, @Nullable Instant sent, List<StepRecord> inherited, Moment now, Out out) {
         if (sent != null) {
             context.clock().observe(sent);
         }
         var stamp = context.clock().stamp(now.date());
         var started = started(given.acceptedAt(stamp), now.date());
-        var message = given.acceptedAt(sent == null || started.runs().isEmpty() ? stamp : sent);
+        var message = given.acceptedAt(
+                sent == null || started.runs().isEmpty() || context.model().stampsInOrder(given.type()) ? stamp : sent);
         var accepted = new ShardEvent.Accepted(message, started.runs());
         out.event(accepted);
-        begin(message, started, now.clock(), out);
+        begin(message, started, inherited, now.clock(), out);
         return accepted;
     }
 
@@ -152,11 +168,14 @@ public final class Inbox {
     private void startRuns(Message message, Instant now, Out out) {
         var started = started(message, now);
         out.event(new ShardEvent.Dispatched(message.source(), message.id(), started.runs()));
-        begin(message, started, now, out);
+        begin(message, started, List.of(), now, out);
         out.boundary();
     }
 
-    private void begin(Message message, Started started, Instant now, Out out) {
+    private void begin(Message message, Started started, List<StepRecord> inherited, Instant now, Out out) {
+        if (inherited.isEmpty()) {
+            cancellable.accepted(message, now, out);
+        }
         if (!message.type().equals(EachPage.TYPE)) {
             out.effect(new Effect.Announce(message));
         } else {
@@ -164,8 +183,12 @@ public final class Inbox {
         }
         for (var run : started.runs()) {
             var error = started.errors().get(run.id());
+            cancellable.opened(run, out);
             if (error == null) {
-                runs.begin(run, message, now, out);
+                boolean inherits = !inherited.isEmpty()
+                        && context.model().rule(run.rule()) instanceof RuleModel rule
+                        && rule.listens() instanceof RuleModel.Listens.To;
+                runs.begin(run, message, inherits ? inherited : List.of(), now, out);
             } else if (run.rule().equals(Undelivered.RULE)) {
                 var failed = run.ended(context.after(Transition.FAIL, run).state(), run.startedAt(), error, null);
                 out.event(new ShardEvent.Moved(failed));
@@ -251,7 +274,7 @@ public final class Inbox {
         var run = run(tick, tick.subject(), null, now.date());
         out.event(new ShardEvent.Accepted(tick, List.of(run)));
         out.effect(new Effect.Announce(tick));
-        runs.begin(run, tick, now.clock(), out);
+        runs.begin(run, tick, List.of(), now.clock(), out);
         return run;
     }
 
@@ -279,10 +302,26 @@ public final class Inbox {
             return;
         }
         var message = tickOf(rule, now, by, now);
+        out.event(new ShardEvent.Ticked(
+                rule, now, answer(message, waiter, now, out).id()));
+    }
+
+    /** Runs a schedule's rule for a past time. */
+    void backfill(ShardCommand.Backfill asked, boolean hasRun, Instant now, Out out) {
+        var message = tickOf(asked.rule(), asked.tick(), asked.by(), now);
+        if (hasRun || recent.get(message.identity()) != null) {
+            out.effect(new Effect.Submitted(asked.waiter(), List.of(new Result.Duplicate(message))));
+        } else {
+            recent.add(message.identity(), message.hash());
+            var _ = answer(message, asked.waiter(), now, out);
+        }
+    }
+
+    private RunRecord answer(Message message, Object waiter, Instant now, Out out) {
         var run = tick(message, Moment.of(now), out);
-        out.event(new ShardEvent.Ticked(rule, now, run.id()));
         var view = RunWaiters.view(run);
         out.effect(new Effect.Submitted(waiter, List.of(new Result.Taken(message, false, List.of(view), null))));
+        return run;
     }
 
     static KontorException noSchedule(String rule) {

@@ -8,6 +8,7 @@ import kontor.kernel.message.PendingMessages;
 import kontor.kernel.model.AuthorsWhen;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.run.FailureReports;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ public record Listener(boolean starts, @Nullable Refused error) {
     public static Listener of(Model model, RuleModel rule, Message given, Guard guard) {
         if (rule.listens() instanceof RuleModel.Listens.ToAny
                 && (HttpWrite.isWithoutRules(given) || Undelivered.isCopy(given))) {
+            return NO;
+        }
+        if (!FailureReports.concerns(rule, given)) {
             return NO;
         }
         // Before the test and the keys, which would otherwise drop or merge the message because of a value that it

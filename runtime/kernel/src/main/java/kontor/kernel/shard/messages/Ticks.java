@@ -2,8 +2,10 @@ package kontor.kernel.shard.messages;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import kontor.kernel.message.Ids;
@@ -18,6 +20,7 @@ import kontor.kernel.schedule.Cron;
 import kontor.kernel.schedule.ScheduleChange;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Out;
+import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ScheduleState;
@@ -25,8 +28,10 @@ import kontor.kernel.shard.children.EachSteps;
 import kontor.kernel.shard.core.Moment;
 import kontor.kernel.shard.core.PendingReads;
 import kontor.kernel.shard.core.ShardContext;
+import kontor.sdk.KontorException;
 import kontor.sdk.Missed;
 import kontor.sdk.Rule.Guarantee;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +57,8 @@ public final class Ticks {
     private final Map<String, Schedule> schedules = new TreeMap<>();
     /** Stored schedules whose rules the model does not have. */
     private final Map<String, ScheduleState> unloaded = new TreeMap<>();
+
+    private final Map<Effect.FindTick, ShardCommand.Backfill> backfills = new HashMap<>();
 
     private boolean recovered;
     private long lookups;
@@ -317,7 +324,35 @@ public final class Ticks {
         }
     }
 
+    /** Runs a rule for one of its past times, once the store has shown that this has had no run. The schedule's own state stays as it is. */
+    public void backfill(ShardCommand.Backfill asked, Instant now, Out out) {
+        var schedule = schedules.get(asked.rule());
+        var refusal = schedule == null ? Inbox.noSchedule(asked.rule()) : refusalOf(schedule, asked.tick(), now);
+        if (refusal != null) {
+            out.effect(Effect.Operated.refusal(asked.waiter(), refusal));
+        } else {
+            var lookup = new Effect.FindTick(asked.rule(), asked.tick(), ++lookups);
+            backfills.put(lookup, asked);
+            out.effect(lookup);
+        }
+    }
+
+    private static @Nullable KontorException refusalOf(Schedule schedule, Instant tick, Instant now) {
+        var cron = schedule.ticks.cron();
+        var next = cron.next(tick.minusNanos(1)).orElse(null);
+        String problem = null;
+        if (!tick.equals(next)) {
+            problem = "is no time of the schedule '" + cron.text() + "'; the next one is " + next;
+        } else if (tick.isAfter(schedule.paused ? now : Objects.requireNonNullElse(schedule.last, Instant.MIN))) {
+            problem = "is a time that the schedule has not passed yet, and will run by itself";
+        }
+        return problem == null ? null : new KontorException(Code.INVALID_PARAMETER, "at=" + tick + " " + problem);
+    }
+
     public void found(Effect.FindTick asked, boolean found, Instant now, Out out) {
+        if (backfills.remove(asked) instanceof ShardCommand.Backfill backfill) {
+            inbox.backfill(backfill, found, now, out);
+        }
         var schedule = schedules.get(asked.rule());
         if (schedule != null && asked.equals(schedule.lookup)) {
             schedule.lookup = null;

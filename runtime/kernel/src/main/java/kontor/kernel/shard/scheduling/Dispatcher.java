@@ -9,6 +9,7 @@ import kontor.kernel.flow.Hold.Reason;
 import kontor.kernel.flow.Pass;
 import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.run.Handover;
 import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
@@ -137,6 +138,7 @@ public final class Dispatcher {
         var waitsForGates = gated
                 && (!hasPass || sharesTurns)
                 && takesTurns
+                && (hasPass || !loaded.isUntouched() || !Handover.passesTurn(loaded.steps))
                 && (known == null ? order.anyBeforeGates(run) : !known.hasTurn());
         var isNew = loaded.previous == PreviousAttempt.NONE && !hasPass;
         if (gated && !waitsForGates && !passes.admits(loaded, isNew, lacksMemory(run), now, out)) {

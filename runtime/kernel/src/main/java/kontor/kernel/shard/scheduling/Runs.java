@@ -16,6 +16,7 @@ import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Out;
@@ -111,12 +112,15 @@ public final class Runs {
 
     // --- starting
 
-    /** Starts a run that has just been accepted. */
-    public void begin(RunRecord run, Message message, Instant now, Out out) {
+    /** Starts a run that has just been accepted, with the steps that it inherits. */
+    public void begin(RunRecord run, Message message, List<StepRecord> steps, Instant now, Out out) {
+        if (!steps.isEmpty()) {
+            out.event(new ShardEvent.Stepped(run.id(), steps));
+        }
         if (run.state() == RunState.BLOCKED) {
             blocked(run.id());
         } else {
-            dispatcher.dispatch(new LoadedRun(run, message, List.of(), PreviousAttempt.NONE), now, out);
+            dispatcher.dispatch(new LoadedRun(run, message, steps, PreviousAttempt.NONE), now, out);
         }
     }
 

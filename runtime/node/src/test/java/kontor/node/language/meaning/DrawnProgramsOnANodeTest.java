@@ -30,7 +30,7 @@ class DrawnProgramsOnANodeTest {
     @Test
     @Seeded
     void inBothEditions() throws Exception {
-        var seeds = Seeds.first(60).stream().boxed().collect(Collectors.groupingBy(DrawnProgramsTest::business));
+        var seeds = Seeds.first(100).stream().boxed().collect(Collectors.groupingBy(DrawnProgramsTest::business));
         for (var edition : seeds.entrySet()) {
             try (var node = TestNode.start(null, Map.of(), edition.getKey())) {
                 for (long seed : edition.getValue()) {
@@ -39,19 +39,30 @@ class DrawnProgramsOnANodeTest {
                 edition.getValue().forEach(seed -> awaitEnd(node, seed));
                 // A program may have gone on after a state in which it could have ended.
                 edition.getValue()
-                        .forEach(seed -> DrawnProgramsTest.judge(Story.of(seed, false), seed, lines(node, seed)));
+                        .forEach(seed -> DrawnProgramsTest.judge(storyOf(seed), seed, false, lines(node, seed)));
             }
         }
     }
 
+    private static boolean hasChoices(long seed) {
+        return Math.floorMod(seed, 4) > 1;
+    }
+
+    private static Story storyOf(long seed) {
+        return Story.of(seed, false, hasChoices(seed));
+    }
+
     private static void begin(TestNode node, long seed) throws Exception {
-        var story = Story.of(seed, false);
+        var story = storyOf(seed);
         for (var event : story.before()) {
             send(node, DrawnProgramsTest.verb(event), new Recital.Cue("r" + seed, event.number()));
         }
-        send(node, $.Recital.begun, new Recital.Begun("r" + seed, seed, false));
+        send(node, $.Recital.begun, new Recital.Begun("r" + seed, seed, false, hasChoices(seed)));
         for (var event : story.events()) {
             send(node, DrawnProgramsTest.verb(event), new Recital.Cue("r" + seed, event.number()));
+            if (event.equals(story.halt())) {
+                send(node, $.Recital.halted, new Recital.Halted("r" + seed));
+            }
         }
     }
 
@@ -68,7 +79,7 @@ class DrawnProgramsOnANodeTest {
 
     private static void awaitEnd(TestNode node, long seed) {
         long since = System.nanoTime();
-        while (!new Interpreter(Story.of(seed, false), seed % 2 == 0, lines(node, seed)).allows()
+        while (!new Interpreter(storyOf(seed), seed % 2 == 0, false, lines(node, seed)).allows()
                 && System.nanoTime() - since < Patience.USUAL.toNanos()) {
             Patience.pause(since);
         }

@@ -47,7 +47,19 @@ class DrawnProgramsTest {
     @Test
     @Simulator
     void underFaults() {
-        Seeds.first(SEEDS, 1365076428, 1002589978).forEach(DrawnProgramsTest::simulate);
+        Seeds.first(SEEDS, 1365076428, 1002589978).forEach(seed -> simulate(seed, false));
+    }
+
+    @Test
+    @Simulator
+    void withChoicesInARehearsal() {
+        Seeds.first(SEEDS / 2).forEach(DrawnProgramsTest::rehearseChoices);
+    }
+
+    @Test
+    @Simulator
+    void withChoicesUnderFaults() {
+        Seeds.first(SEEDS / 2).forEach(seed -> simulate(seed, true));
     }
 
     static Class<? extends Business> business(long seed) {
@@ -59,25 +71,37 @@ class DrawnProgramsTest {
     }
 
     static void rehearse(long seed) {
-        var story = Story.of(seed, true);
+        rehearse(seed, false);
+    }
+
+    static void rehearseChoices(long seed) {
+        rehearse(seed, true);
+    }
+
+    private static void rehearse(long seed, boolean hasChoices) {
+        var story = Story.of(seed, true, hasChoices);
         var rehearsal = Rehearsal.rehearse(business(seed));
         story.before().forEach(event -> rehearsal.when(verb(event), new Recital.Cue(ID, event.number())));
-        rehearsal.when($.Recital.begun, new Recital.Begun(ID, seed, true));
+        rehearsal.when($.Recital.begun, new Recital.Begun(ID, seed, true, hasChoices));
         for (var event : story.events()) {
             rehearsal
                     .until(Rehearsal.START.plus(Duration.ofDays(event.day())))
                     .when(verb(event), new Recital.Cue(ID, event.number()));
+            if (event.equals(story.halt())) {
+                rehearsal.when($.Recital.halted, new Recital.Halted(ID));
+            }
         }
         rehearsal
                 .after(Duration.ofDays(Story.LAST_DAY))
                 .then(world -> judge(
                         story,
                         seed,
+                        false,
                         world.find($.Recital, ID).map(Recital::lines).orElse(List.of())));
     }
 
-    static void simulate(long seed) {
-        var story = Story.of(seed, true);
+    private static void simulate(long seed, boolean hasChoices) {
+        var story = Story.of(seed, true, hasChoices);
         var model = MODELS.computeIfAbsent(
                 business(seed),
                 _ -> Businesses.of(List.of(business(seed))).code().model().withoutReconciliation());
@@ -87,14 +111,17 @@ class DrawnProgramsTest {
         story.before()
                 .forEach(
                         event -> submit(node, model, verb(event), event.number(), new Recital.Cue(ID, event.number())));
-        submit(node, model, $.Recital.begun, 0, new Recital.Begun(ID, seed, true));
+        submit(node, model, $.Recital.begun, 0, new Recital.Begun(ID, seed, true, hasChoices));
         for (var event : story.events()) {
             node.advanceTo(Rehearsal.START.plus(Duration.ofDays(event.day())));
             node.work(dice.random().nextInt(40));
             submit(node, model, verb(event), event.number(), new Recital.Cue(ID, event.number()));
+            if (event.equals(story.halt())) {
+                submit(node, model, $.Recital.halted, -1, new Recital.Halted(ID));
+            }
         }
         node.advance(Duration.ofDays(Story.LAST_DAY));
-        judge(story, seed, lines(store, ID));
+        judge(story, seed, true, lines(store, ID));
     }
 
     static List<String> lines(Store store, String id) {
@@ -115,8 +142,8 @@ class DrawnProgramsTest {
         }
     }
 
-    static void judge(Story story, long seed, List<String> lines) {
-        var interpreter = new Interpreter(story, seed % 2 == 0, lines);
+    static void judge(Story story, long seed, boolean hasCrashes, List<String> lines) {
+        var interpreter = new Interpreter(story, seed % 2 == 0, hasCrashes, lines);
         assertThat(interpreter.allows())
                 .withFailMessage(() -> "only the first " + interpreter.explained() + " lines of seed " + seed
                         + " are allowed, or later ones are missing: " + lines + "\n" + story)

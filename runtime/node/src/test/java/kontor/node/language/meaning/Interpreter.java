@@ -9,11 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kontor.node.language.meaning.Statement.Ask;
+import kontor.node.language.meaning.Statement.Continue;
 import kontor.node.language.meaning.Statement.Fork;
 import kontor.node.language.meaning.Statement.Next;
 import kontor.node.language.meaning.Statement.Note;
 import kontor.node.language.meaning.Statement.Refuse;
+import kontor.node.language.meaning.Statement.Select;
 import kontor.node.language.meaning.Statement.Sleep;
 import kontor.node.language.meaning.Statement.Undo;
 import kontor.node.language.meaning.Strand.Inner;
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class Interpreter {
     private final Story story;
     private final boolean isSecondEdition;
+    private final boolean hasCrashes;
     private final List<String> lines;
     private final Set<List<?>> seen = new HashSet<>();
     private int explained;
@@ -37,6 +41,7 @@ final class Interpreter {
         int day;
         int arrived;
         int written;
+        boolean isHalted;
 
         World copy() {
             var copy = new World();
@@ -44,11 +49,12 @@ final class Interpreter {
             copy.day = day;
             copy.arrived = arrived;
             copy.written = written;
+            copy.isHalted = isHalted;
             return copy;
         }
 
         List<?> key() {
-            return List.of(strands.stream().map(Strand::key).toList(), day, arrived, written);
+            return List.of(strands.stream().map(Strand::key).toList(), day, arrived, written, isHalted);
         }
 
         List<Strand> all(List<Integer> numbers) {
@@ -56,7 +62,9 @@ final class Interpreter {
         }
     }
 
-    Interpreter(Story story, boolean isSecondEdition, List<String> lines) {
+    /** After a crash, a cancelled strand finishes the step that it may have taken. */
+    Interpreter(Story story, boolean isSecondEdition, boolean hasCrashes, List<String> lines) {
+        this.hasCrashes = hasCrashes;
         this.story = story;
         this.isSecondEdition = isSecondEdition;
         this.lines = lines;
@@ -95,7 +103,14 @@ final class Interpreter {
     private List<World> successors(World world) {
         var next = new ArrayList<World>();
         int nextDay = Strand.NEVER;
-        if (world.arrived < story.events().size()) {
+        if (!world.isHalted
+                && story.halt() != null
+                && world.arrived == story.halt().number()) {
+            next.add(world.copy());
+            next.getLast().isHalted = true;
+            var run = next.getLast().strands.getFirst();
+            run.isStopped = run.state == State.RUNNING;
+        } else if (world.arrived < story.events().size()) {
             nextDay = story.events().get(world.arrived).day();
             if (nextDay <= world.day) {
                 next.add(world.copy());
@@ -128,6 +143,7 @@ final class Interpreter {
                     case Sleep(int days) -> days;
                     case Ask(int days) -> days;
                     case Next next -> next.limit();
+                    case Select select -> select.limit();
                     case Inner.Join join -> join.fork().limit();
                     default -> 0;
                 };
@@ -139,7 +155,15 @@ final class Interpreter {
         var moves = new ArrayList<BiConsumer<World, Strand>>();
         var instruction = strand.todo.isEmpty() ? null : strand.todo.getFirst();
         if (strand.isStopped && !(instruction instanceof Undo && strand.hasBegun)) {
-            moves.add((_, self) -> self.compensate());
+            moves.add(Interpreter::stop);
+        }
+        if (!hasCrashes
+                && !strand.hasBegun
+                && strand.state == State.RUNNING
+                && cancellation(world, strand)
+                        .filter(event -> event.day() < world.day)
+                        .isPresent()) {
+            return moves;
         }
         boolean isDue = deadline(strand) <= world.day;
         switch (instruction) {
@@ -153,10 +177,21 @@ final class Interpreter {
                     self.proceed();
                 });
             case Ask(int days) when days == 0 -> moves.add((_, self) -> self.proceed());
-            case Sleep _, Ask _, Next _ when strand.since < 0 -> moves.add((next, self) -> self.since = next.day);
+            case Continue _ when strand.isStopped -> {
+                // Its cancellation would not reach the new run.
+            }
+            case Continue _ ->
+                moves.add((_, self) -> {
+                    self.undos.clear();
+                    self.proceed();
+                });
+            case Sleep _, Ask _, Next _, Select _
+            when strand.since < 0 -> moves.add((next, self) -> self.since = next.day);
             case Sleep _, Ask _ -> addIf(isDue, moves, (_, self) -> self.proceed());
             case Next wait -> receive(world, strand, wait, isDue, moves);
+            case Select select -> select(world, strand, select, isDue, moves);
             case Fork fork -> moves.add((next, self) -> fork(next, self, fork));
+            case Inner.Join join when join.fork().kind() == Fork.Kind.SCOPE -> scope(world, join, isDue, moves);
             case Inner.Join join -> join(world, join, isDue, moves);
             case Inner.Await(var branches) ->
                 addIf(world.all(branches).stream().allMatch(Strand::hasEnded), moves, (_, self) -> self.proceed());
@@ -170,6 +205,65 @@ final class Interpreter {
         if (isPossible) {
             moves.add(move);
         }
+    }
+
+    /** A strand that is stopped while it waits for branches takes these along. */
+    private static void stop(World world, Strand self) {
+        if (!self.todo.isEmpty() && self.todo.getFirst() instanceof Inner.Join join) {
+            for (var branch : world.all(join.branches())) {
+                if (branch.state == State.COMPLETED) {
+                    branch.compensate();
+                }
+                branch.isStopped = branch.state == State.RUNNING;
+            }
+        }
+        self.compensate();
+    }
+
+    /** Returns the event that cancels the scope in which a strand is. */
+    private Optional<Story.Arrival> cancellation(World world, Strand strand) {
+        var earlier = strand.beforeScope;
+        return story.events().stream()
+                .limit(world.arrived)
+                .filter(event -> earlier != null && !event.isCue() && !earlier.contains(event.number()))
+                .findFirst();
+    }
+
+    /** The body of a scope acts on no event that has come after its cancellation. */
+    private boolean precedesCancellation(World world, Strand strand, Story.Arrival event) {
+        return hasCrashes || cancellation(world, strand).stream().allMatch(prompt -> event.number() < prompt.number());
+    }
+
+    private void select(
+            World world, Strand strand, Select select, boolean isDue, List<BiConsumer<World, Strand>> moves) {
+        var found = story.events().stream()
+                .limit(world.arrived)
+                .filter(event -> !strand.taken.contains(event.number()))
+                .findFirst();
+        found.filter(event -> precedesCancellation(world, strand, event))
+                .ifPresent(event -> moves.add((_, self) -> {
+                    self.taken.add(event.number());
+                    self.proceed(new Inner.Write(select.label(), "event " + event.number()));
+                }));
+        addIf(
+                isDue && found.stream().allMatch(event -> event.day() == world.day),
+                moves,
+                (_, self) -> self.proceed(new Inner.Write(select.label(), "none")));
+    }
+
+    private void scope(World world, Inner.Join join, boolean isDue, List<BiConsumer<World, Strand>> moves) {
+        var body = world.all(join.branches()).getFirst();
+        var prompt = cancellation(world, body);
+        addIf(body.state == State.COMPLETED, moves, (next, self) -> close(next, self, join, List.of(0), "finished"));
+        addIf(body.state == State.UNDONE, moves, (next, self) -> close(next, self, join, List.of(), null));
+        prompt.ifPresent(event -> moves.add((next, self) -> {
+            self.taken.add(event.number());
+            close(next, self, join, List.of(), "cancelled");
+        }));
+        addIf(
+                isDue && prompt.stream().allMatch(event -> event.day() == world.day),
+                moves,
+                (next, self) -> close(next, self, join, List.of(), "cancelled"));
     }
 
     private static void end(Strand self) {
@@ -202,12 +296,13 @@ final class Interpreter {
 
     private void receive(World world, Strand strand, Next wait, boolean isDue, List<BiConsumer<World, Strand>> moves) {
         var found = candidate(world, strand, wait);
-        found.ifPresent(event -> moves.add((_, self) -> {
-            self.taken.add(event.number());
-            if (passes(wait, event)) {
-                self.proceed(new Inner.Write(wait.label(), "event " + event.number()));
-            }
-        }));
+        found.filter(event -> precedesCancellation(world, strand, event))
+                .ifPresent(event -> moves.add((_, self) -> {
+                    self.taken.add(event.number());
+                    if (passes(wait, event)) {
+                        self.proceed(new Inner.Write(wait.label(), "event " + event.number()));
+                    }
+                }));
         // An event of the last day may have come after the limit, although it is there.
         addIf(
                 isDue && found.stream().allMatch(event -> event.day() == world.day),
@@ -221,10 +316,14 @@ final class Interpreter {
             var branch = new Strand();
             branch.todo.addAll(body);
             branch.taken.addAll(self.taken);
+            branch.beforeScope = fork.kind() == Fork.Kind.SCOPE
+                    ? Set.copyOf(self.taken)
+                    : self.state == State.RUNNING ? self.beforeScope : null;
             branches.add(world.strands.size());
             world.strands.add(branch);
         }
-        if (isSecondEdition && self.state == State.RUNNING) {
+        if ((isSecondEdition || fork.kind() == Fork.Kind.SCOPE || fork.kind() == Fork.Kind.TOGETHER)
+                && self.state == State.RUNNING) {
             self.undos.add(List.of(new Inner.UndoBranches(branches)));
         }
         self.proceed(new Inner.Join(fork, branches));
@@ -243,25 +342,34 @@ final class Interpreter {
             completed.stream()
                     .filter(item -> mayWin(world, join, item))
                     .forEach(item -> moves.add((next, self) -> close(next, self, join, List.of(item), "won " + item)));
-        } else if (completed.size() == branches.size()) {
-            moves.add((next, self) -> close(next, self, join, completed, "all " + completed.size()));
+        } else {
+            subsets(completed)
+                    .filter(kept -> kept.size() == fork.needed())
+                    .forEach(kept -> moves.add((next, self) -> close(next, self, join, kept, "all " + kept.size())));
         }
-        if (haveEnded && (fork.isFirst() ? completed.isEmpty() : completed.size() < branches.size())) {
+        if (haveEnded && completed.size() < fork.needed()) {
             moves.add((next, self) -> close(next, self, join, completed, null));
         }
-        if (isDue) {
+        long failed =
+                branches.stream().filter(branch -> branch.state == State.UNDONE).count();
+        if (isDue
+                || (failed > 0
+                        && (fork.failsFast() || (fork.enough() > 0 && branches.size() - failed < fork.enough())))) {
             // A branch that has completed on the last day may be too late.
-            for (int mask = 0; mask < 1 << (fork.isFirst() ? 0 : completed.size()); mask++) {
-                int chosen = mask;
-                var inTime = IntStream.range(0, completed.size())
-                        .filter(i -> (chosen >> i & 1) == 1)
-                        .mapToObj(completed::get)
-                        .toList();
-                if (completed.stream().allMatch(item -> inTime.contains(item) || hasWrittenToday(world, join, item))) {
-                    moves.add((next, self) -> close(next, self, join, inTime, null));
-                }
-            }
+            subsets(fork.isFirst() ? List.of() : completed)
+                    .filter(inTime -> inTime.size() < fork.needed())
+                    .filter(inTime -> completed.stream()
+                            .allMatch(item -> inTime.contains(item) || hasWrittenToday(world, join, item)))
+                    .forEach(inTime -> moves.add((next, self) -> close(next, self, join, inTime, null)));
         }
+    }
+
+    private static Stream<List<Integer>> subsets(List<Integer> items) {
+        return IntStream.range(0, 1 << items.size())
+                .mapToObj(mask -> IntStream.range(0, items.size())
+                        .filter(i -> (mask >> i & 1) == 1)
+                        .mapToObj(items::get)
+                        .toList());
     }
 
     // Every branch ends with a line.
@@ -318,7 +426,10 @@ final class Interpreter {
                 ? new Refuse()
                 : new Inner.Write(join.fork().label(), Objects.requireNonNullElse(result, "caught"));
         self.proceed(then);
-        if (isSecondEdition) {
+        if (isSecondEdition
+                || join.fork().kind() == Fork.Kind.SCOPE
+                || join.fork().enough() > 0
+                || join.fork().failsFast()) {
             self.todo.addFirst(new Inner.Await(join.branches()));
         }
     }

@@ -20,7 +20,44 @@ sealed interface Statement {
 
     record Refuse() implements Statement {}
 
-    /** An {@code all} or a {@code first}. It notes the winner, or that it has caught an exception. */
-    record Fork(int label, boolean isFirst, List<List<Statement>> branches, int limit, boolean isCaught)
-            implements Statement {}
+    /** Waits for an event of either type, and notes its number. Its limit may be given as an instant. */
+    record Select(int label, int limit, boolean isInstant) implements Statement {}
+
+    /** Goes on in a new run. */
+    record Continue() implements Statement {}
+
+    /**
+     * Starts branches. It notes the winner, the number of results, or that it has caught an exception.
+     *
+     * @param enough zero for all
+     */
+    record Fork(
+            int label,
+            Kind kind,
+            List<List<Statement>> branches,
+            int limit,
+            boolean isCaught,
+            int enough,
+            boolean failsFast)
+            implements Statement {
+        Fork(int label, boolean isFirst, List<List<Statement>> branches, int limit, boolean isCaught) {
+            this(label, isFirst ? Kind.FIRST : Kind.ALL, branches, limit, isCaught, 0, false);
+        }
+
+        enum Kind {
+            ALL,
+            FIRST,
+            TOGETHER,
+            /** Its only branch is the body, which a prompt cancels. */
+            SCOPE
+        }
+
+        boolean isFirst() {
+            return kind == Kind.FIRST;
+        }
+
+        int needed() {
+            return isFirst() ? 1 : enough > 0 ? enough : branches.size();
+        }
+    }
 }

@@ -2,9 +2,11 @@ package kontor.node.language.meaning;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import kontor.node.language.meaning.Statement.Fork;
+import org.jspecify.annotations.Nullable;
 
 /** A run or a branch in the {@link Interpreter}. It is mutable, and copied for each choice. */
 final class Strand {
@@ -46,6 +48,10 @@ final class Strand {
     boolean isStopped;
     boolean hasBegun;
 
+    /** In the body of a scope and its branches, the events that the scope could not be cancelled by; null elsewhere. */
+    @Nullable
+    Set<Integer> beforeScope;
+
     /** The day on which its present wait began; -1 if it is in none. */
     int since = -1;
 
@@ -58,6 +64,7 @@ final class Strand {
         copy.isStopped = isStopped;
         copy.hasBegun = hasBegun;
         copy.since = since;
+        copy.beforeScope = beforeScope;
         return copy;
     }
 

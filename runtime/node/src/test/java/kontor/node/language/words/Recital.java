@@ -1,5 +1,6 @@
 package kontor.node.language.words;
 
+import java.time.Instant;
 import java.util.List;
 import kontor.sdk.Noun;
 import kontor.sdk.Verb;
@@ -13,7 +14,15 @@ import kontor.sdk.Verb;
 public record Recital(String id, List<String> lines) {
     /** Starts the program that a seed draws. */
     @Verb
-    public record Begun(String id, long seed, boolean isTimed) {}
+    public record Begun(String id, long seed, boolean isTimed, boolean hasChoices) {}
+
+    /** Continues it at a statement. */
+    @Verb
+    public record Resumed(String id, Begun begun, Instant began, int from) {}
+
+    /** Cancels it. */
+    @Verb
+    public record Halted(String id) {}
 
     /** The two events for which a program waits. */
     @Verb({"cued", "prompted"})
