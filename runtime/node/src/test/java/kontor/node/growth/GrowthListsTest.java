@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class GrowthListsTest {
     /** These declare the fields of a business, and are no part of a run. */
-    private static final List<String> DECLARATIONS = List.of("on", "onBatch", "every", "resource", "eagerResource");
+    private static final List<String> DECLARATIONS =
+            List.of("on", "onBatch", "onFailure", "every", "resource", "eagerResource");
 
     private static boolean hasProbe(String operation) {
         var call = Pattern.compile("^RULE.*[^.\\w]" + Pattern.quote(operation + "("));

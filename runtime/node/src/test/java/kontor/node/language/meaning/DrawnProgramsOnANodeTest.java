@@ -66,7 +66,7 @@ class DrawnProgramsOnANodeTest {
         }
     }
 
-    private static void send(TestNode node, Event<?> verb, Object payload) throws Exception {
+    static void send(TestNode node, Event<?> verb, Object payload) throws Exception {
         var body = Json.text(Json.object().put("type", verb.name()).set("data", Json.of(payload)));
         var request = HttpRequest.newBuilder(URI.create(node.url() + "/events"))
                 .header("Content-Type", "application/json")
@@ -86,6 +86,6 @@ class DrawnProgramsOnANodeTest {
     }
 
     private static List<String> lines(TestNode node, long seed) {
-        return DrawnProgramsTest.lines(node.store(), "r" + seed);
+        return VirtualRecital.linesOf(node.store(), "r" + seed);
     }
 }

@@ -1,0 +1,246 @@
+package kontor.node.whatif;
+
+import static kontor.node.cli.CommandLines.kontor;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kontor.node.change.Operator;
+import kontor.node.change.Sources;
+import kontor.node.change.Stage;
+import kontor.node.cli.CommandLines.Printed;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The words of long workflows meet deployments, backtests, pauses, erasure and operators. The business has its own method and noun with such names. */
+@Tag("slow")
+@SuppressWarnings("NullAway.Init") // Set before each test.
+class LongWorkflowsTest {
+    private static final Sources SHOP = Sources.of("kiosk", "Kiosk")
+            .type("kiosk.Heartbeat", "@Noun public record Heartbeat(String id, List<String> lines) {}")
+            .type(
+                    "kiosk.Buyer",
+                    "@Noun public record Buyer(String id, @Personal @Nullable String name) { @Verb public record Replied(String id, @Personal String text) {} }")
+            .type("kiosk.Cart", """
+                    @Noun public interface Cart {
+                        @Verb public record Added(String id, int cents) {}
+                        @Verb public record Resumed(String id, int cents) {}
+                        @Verb public record Paid(String id) {}
+                        @Verb public record Ordered(String id) {}
+                        @Verb public record Dropped(String id) {}
+                        @Verb public record Broken(String id) {}
+                        @Verb public record Asked(String id) {}
+                    }""")
+            .type("kiosk.Kiosk", """
+                    public final class Kiosk implements Business {
+                        final Rule open = on($.Cart.added, it -> collect(it.id(), it.cents())).joiningOpenRun().exclusiveWith("cart");
+                        final Rule resume = on($.Cart.resumed, it -> collect(it.id(), it.cents())).exclusiveWith("cart");
+                        final Rule fulfil = on($.Cart.ordered, it -> {
+                            var both = together(Integer.class, () -> 1, String.class, () -> "box");
+                            int size = step("weigh", kontor.sdk.Do.heartbeat(seconds(30)), Integer.class, (key, progress) -> { progress.save(1); return 2; });
+                            after(it.id(), "packed " + both.second() + size);
+                            undo(() -> after(it.id(), "unpacked"));
+                            after(it.id(), "kept " + scope(unless($.Cart.paid, about(it.id())), () -> sleep(days(9))));
+                        }).cancelOn($.Cart.dropped);
+                        final Rule ask = on($.Cart.asked, it -> {
+                            select(upon($.Cart.paid, about(it.id()), paid -> 0), upon($.Buyer.replied, about(it.id()), reply -> 1));
+                            after(it.id(), "answered");
+                        });
+                        final Rule broken = on($.Cart.broken, it -> db.get($.Buyer, "nobody")).retry(Retry.never());
+                        final Rule escalate = onFailure(failed -> after(failed.subject(), failed.rule() + " " + failed.code()));
+                        final Rule yearly = every("0 0 1 1 *", () -> after("years", now().toString()));
+
+                        static void collect(String id, int cents) {
+                            int more = select(upon($.Cart.added, about(id), it -> it.cents()), upon($.Cart.paid, about(id), it -> 0));
+                            if (more > 0) {
+                                continueAs($.Cart.resumed, new Cart.Resumed(id, cents + more));
+                            }
+                            after(id, "total " + cents);
+                        }
+
+                        static void after(String id, String line) {
+                            db.upsert($.Heartbeat, id, $.Heartbeat.lines.append(line));
+                        }
+
+                        static int heartbeat(int own) {
+                            return own;
+                        }
+                    }""");
+
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private Stage stage;
+
+    private Operator operator;
+
+    @BeforeEach
+    void start() throws IOException, InterruptedException {
+        stage = new Stage(folder, SHOP);
+        operator = stage.operator();
+    }
+
+    private String send(String verb, String id) {
+        return operator.send("Cart." + verb, "{'id':'" + id + "'}");
+    }
+
+    private String add(int cents) {
+        return operator.send("Cart.added", "{'id':'cart','cents':" + cents + "}");
+    }
+
+    private void awaitLines(String id, String... lines) {
+        assertThat(Operator.await(
+                        () -> operator.call("GET", "/db/Heartbeat/" + id, "")
+                                .findPath("lines")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList(),
+                        noted -> noted.size() >= lines.length))
+                .containsExactly(lines);
+    }
+
+    private void awaitWaiting(String rule, int runs) {
+        Operator.await(
+                () -> operator.get("/runs?state=waiting&rule=Kiosk." + rule).get("items"),
+                found -> found.size() == runs);
+    }
+
+    private Printed call(String... arguments) {
+        return kontor(Stream.concat(Stream.of(arguments), Stream.of("--url", operator.url()))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void openRunsPassACheckAndMoveToAReleaseThatRenamesTheirEvents() {
+        add(1);
+        operator.awaitState(add(2), "completed");
+        send("ordered", "a");
+        send("ordered", "b");
+        awaitLines("a", "packed box2");
+        awaitLines("b", "packed box2");
+        awaitWaiting("resume", 1);
+        var next = SHOP.edit("total ", "sum ")
+                .edit("@Verb public record Added", "@Was(\"added\") @Verb public record Put")
+                .edit("$.Cart.added", "$.Cart.put")
+                .edit("@Verb public record Dropped", "@Was(\"dropped\") @Verb public record Left")
+                .edit("$.Cart.dropped", "$.Cart.left")
+                .edit("final Rule fulfil", "@Was(\"fulfil\") final Rule deliver")
+                .jar(folder);
+
+        var checked = call("check", "--business", next.toString());
+        assertThat(checked.exit()).as(checked::toString).isZero();
+        assertThat(stage.deploy(next).lines()).noneMatch(line -> line.matches(".*[1-9] stay.*"));
+        operator.awaitState(operator.send("Cart.put", "{'id':'cart','cents':4}"), "completed");
+        send("paid", "cart");
+        send("left", "a");
+        send("paid", "b");
+
+        awaitLines("cart", "sum 7");
+        awaitLines("a", "packed box2", "unpacked");
+        awaitLines("b", "packed box2", "kept false");
+    }
+
+    @Test
+    void aBacktestReproducesTheRunsAndFindsAnEditInAContinuation() {
+        IntStream.of(1, 2, 4).forEach(this::add);
+        send("paid", "cart");
+        send("broken", "c");
+        var cancelled = send("ordered", "a");
+        send("ordered", "b");
+        awaitLines("a", "packed box2");
+        awaitLines("b", "packed box2");
+        send("dropped", "a");
+        send("paid", "b");
+        operator.awaitState(cancelled, "cancelled");
+        awaitLines("b", "packed box2", "kept false");
+        awaitLines("cart", "total 7");
+        awaitLines("c", "Kiosk.broken KON-2404");
+
+        var same = backtest(SHOP.file("notes.txt", "another release"));
+        assertThat(same.get("differences")).as(same::toPrettyString).isEmpty();
+        assertThat(same.get("notReproduced")).as(same::toPrettyString).isEmpty();
+        assertThat(Hire.differences(backtest(SHOP.edit("total ", "sum "))))
+                .containsExactly("Kiosk.resume row +0 -0 ~1");
+    }
+
+    private JsonNode backtest(Sources sources) {
+        return call(
+                        "backtest",
+                        "--json",
+                        "--since",
+                        "2020-01-01",
+                        "--business",
+                        sources.jar(folder).toString())
+                .json();
+    }
+
+    @Test
+    void theDiagramShowsWhatARuleWaitsForContinuesAsAndIsCancelledBy() {
+        var rules = operator.get("/rules")
+                .get("items")
+                .valueStream()
+                .collect(Collectors.toMap(
+                        rule -> rule.get("name").asText(),
+                        rule -> rule.get("does").toString()));
+
+        assertThat(rules.get("Kiosk.open")).contains("Cart.added", "Cart.paid", "Cart.resumed");
+        assertThat(rules.get("Kiosk.fulfil")).contains("Cart.paid", "Cart.dropped", "Heartbeat");
+    }
+
+    @Test
+    void aRunOfAPausedRuleIsCancelledBeforeItsFirstStep() {
+        operator.write("POST", "/rules/Kiosk.fulfil/pause", "");
+        var run = send("ordered", "a");
+        send("dropped", "a");
+        operator.write("POST", "/rules/Kiosk.fulfil/resume", "");
+
+        operator.awaitState(run, "cancelled");
+        assertThat(operator.count("Heartbeat", "{}")).isZero();
+    }
+
+    @Test
+    void anErasureReachesTheEventOfALaterCase() {
+        operator.write("POST", "/db/Buyer", "{'id':'ada','name':'Ada'}");
+        var run = send("asked", "ada");
+        operator.send("Buyer.replied", "{'id':'ada','text':'my private words'}");
+        operator.awaitState(run, "completed");
+        assertThat(operator.get("/runs/" + run).toString()).contains("my private words");
+
+        operator.write("POST", "/db/Buyer/ada/forget", "");
+
+        assertThat(operator.get("/runs/" + run).toString()).doesNotContain("my private words");
+    }
+
+    @Test
+    void anOperatorRunsEachPastTimeOfAScheduleOnce() {
+        assertThat(call("schedules", "run", "Kiosk.yearly", "--at", "2022-01-01")
+                        .exit())
+                .isZero();
+        awaitLines("years", "2022-01-01T00:00:00Z");
+
+        var period = call("schedules", "run", "Kiosk.yearly", "--since", "2021-01-01", "--until", "2024-01-01");
+
+        assertThat(period.out().lines())
+                .as(period::toString)
+                .hasSize(3)
+                .filteredOn(line -> line.contains("had already run"))
+                .singleElement()
+                .asString()
+                .startsWith("2022");
+        awaitLines("years", "2022-01-01T00:00:00Z", "2021-01-01T00:00:00Z", "2023-01-01T00:00:00Z");
+        assertThat(operator.call("POST", "/schedules/Kiosk.yearly/run?at=2022-01-02T00:00:00Z", "")
+                        .toString())
+                .contains("is no time of the schedule");
+        assertThat(operator.call("POST", "/schedules/Kiosk.yearly/run?at=2999-01-01T00:00:00Z", "")
+                        .toString())
+                .contains("will run by itself");
+    }
+}
