@@ -85,7 +85,7 @@ final class Housekeeping implements AutoCloseable {
         measure(before);
         if (parts.followsEarlierVersion()) {
             // Again, because its nodes could prune until this one joined them.
-            warnOfEarlierLosses(new EarlierPruning(parts.store()).record(before));
+            warnOfEarlierLosses(new EarlierPruning(parts.store()).recordAfterStart(before));
         }
     }
 

@@ -188,7 +188,7 @@ class LongWorkflowsTest {
                 .get("items")
                 .valueStream()
                 .collect(Collectors.toMap(
-                        rule -> rule.get("name").asText(),
+                        rule -> rule.get("rule").asText(),
                         rule -> rule.get("does").toString()));
 
         assertThat(rules.get("Kiosk.open")).contains("Cart.added", "Cart.paid", "Cart.resumed");

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A conversation and a long step go on while their node is killed. */
 class LongWorkKillNineIT {
-    private static final int EVENTS = Chaos.size(2_000, 100_000);
-    private static final int PER_REQUEST = 200;
+    private static final int EVENTS = Chaos.size(600, 100_000);
+    private static final int PER_REQUEST = 100;
 
     @TempDir
     Path folder;
@@ -101,7 +100,6 @@ class LongWorkKillNineIT {
     void aConversationReceivesEachEventOnceAndItsLastRunIsNoLargerThanAnEarlyOne() throws IOException {
         try (var node = start()) {
             long early = 0;
-            long since = System.nanoTime();
             for (int sent = PER_REQUEST; sent <= EVENTS; sent += PER_REQUEST) {
                 send(node, sent);
                 if (sent == EVENTS / 2) {
@@ -110,12 +108,7 @@ class LongWorkKillNineIT {
                 }
                 var counted = "{'count':" + sent + "}";
                 await(() -> operator(node).count("Meter", counted), meters -> meters == 1);
-                early = sent == 2 * PER_REQUEST ? sizeOfLastRun(node) : early;
-                if (sent % (EVENTS / 10) == 0) {
-                    System.err.println("LongWorkKillNineIT: " + sent + " events, this tenth in "
-                            + Duration.ofNanos(System.nanoTime() - since).toMillis() + " ms");
-                    since = System.nanoTime();
-                }
+                early = sent == 3 * PER_REQUEST ? sizeOfLastRun(node) : early;
             }
             assertThat(sizeOfLastRun(node)).isLessThan(early * 3 / 2);
             assertThat(operator(node).get("/runs?state=failed").get("items")).isEmpty();

@@ -275,8 +275,9 @@ public final class WaitQueries {
     private CompletionStage<List<Message>> first(
             Waiting wait, String type, Map<String, String> literal, Instant since, int limit) {
         return store.arrived(type, literal, since, limit).thenCompose(page -> {
+            var fits = Wanted.fitting(wait);
             var found = page.stream()
-                    .filter(message -> Wanted.fits(wait, model.translate(message)))
+                    .filter(message -> fits.test(model.translate(message)))
                     .limit(1)
                     .toList();
             if (!found.isEmpty() || page.size() < limit) {

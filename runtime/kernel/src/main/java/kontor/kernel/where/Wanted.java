@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import kontor.kernel.Names;
 import kontor.kernel.entity.Triggers;
@@ -131,14 +132,23 @@ public final class Wanted {
 
     /** Like {@link #matches}, ignoring when the message arrived. */
     public static boolean fits(Waiting wait, Message message) {
+        return hasFields(wait, message) && !seen(wait).contains(message.id());
+    }
+
+    /** Returns the same test for many messages, most of which the wait may have seen. */
+    static Predicate<Message> fitting(Waiting wait) {
+        var seen = seen(wait);
+        return message -> !seen.contains(message.id()) && hasFields(wait, message);
+    }
+
+    private static boolean hasFields(Waiting wait, Message message) {
         return fields(wait).entrySet().stream().allMatch(field -> {
                     JsonNode value = Json.parseOwn(field.getValue());
                     return Matching.equal(null, Matching.at(message.data(), field.getKey()), value);
                 })
                 && wait.equals().entrySet().stream()
-                        .allMatch(
-                                entry -> !entry.getKey().startsWith(WaitAddress.EDGE) || crosses(entry, message.data()))
-                && !seen(wait).contains(message.id());
+                        .allMatch(entry ->
+                                !entry.getKey().startsWith(WaitAddress.EDGE) || crosses(entry, message.data()));
     }
 
     private static boolean crosses(Map.Entry<String, String> entry, JsonNode data) {

@@ -29,8 +29,21 @@ public record EarlierPruning(JournalStore store) {
         if (isPossible && await(store.pruned()).unrecorded() != null) {
             // The node's own clock has not been checked yet.
             record(store.serverTime().orElseGet(PekkoNode.CLOCK::instant).minus(retention));
+        } else if (isPossible && isNew()) {
+            record(Instant.EPOCH);
         }
         return isPossible;
+    }
+
+    private boolean isNew() {
+        return Timelines.findStore(store.plain()).isEmpty()
+                && await(store.messages(null, null, 1, null)).items().isEmpty();
+    }
+
+    /** Like {@link #record}, unless this start has found the store new. */
+    public Pruned recordAfterStart(Instant before) {
+        var pruned = await(store.pruned());
+        return Instant.EPOCH.equals(pruned.unrecorded()) ? pruned : record(before);
     }
 
     /** Records that any message before an instant may be gone, and returns the record. */
