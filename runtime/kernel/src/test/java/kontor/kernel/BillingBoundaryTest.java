@@ -23,7 +23,7 @@ class BillingBoundaryTest {
     private static final String KNOWN = """
             AddedComponents Admission BillingWrites BuiltInRows CheckoutWords Entities Flow HttpWrite Impersonal
             IssuedInvoices JournalName MethodKey Model Names NumberingWords PaymentWrites ReconciliationWords SdkCalls StripeCheckout
-            StripeRecords WaitScan WaitSteps
+            StripeRecords WaitCases WaitScan
             """;
 
     @Test

@@ -57,7 +57,7 @@ class ReadingOrderTest {
             // Events and envelopes hold the sealed FlowRow and GateSignal, and Gateway returns FlowFigures. All name a
             // gate.
             "flow.FlowRow flow.GateEntry flow.Pass flow.Notice flow.GateSignal flow.GateRequest flow.Stage",
-            "flow.Superseded flow.FlowFigures flow.GateId flow.TransactionRow",
+            "flow.Superseded flow.FlowFigures flow.GateId flow.TransactionRow flow.TurnRow",
             // GateId takes the Model, which takes a run. Lineage and PersonalData take the Model that returns them.
             "model.Model model.Deployment model.Lineage personal.PersonalData");
 
@@ -94,7 +94,7 @@ class ReadingOrderTest {
             where.WaitQueries > port.Store
             where.Wanted > port.Store
             personal.Erasure > run.StepKind run.StepRecord
-            personal.RunPersons > run.StepKind run.StepRecord
+            personal.RunPersons > run.StepKind run.StepRecord run.WaitKey
             webhook.ForwardRule > run.RunRecord
             port.Gateway > run.RunState
             port.Meters > run.RunState
@@ -111,6 +111,7 @@ class ReadingOrderTest {
             run.RunHost > shard.EachPage shard.ShardSnapshot
             run.RivalBranches > shard.EachPage shard.ShardSnapshot
             run.step.FailedRows > shard.EachPage
+            run.step.StoppedBody > shard.EachPage shard.ShardSnapshot
             run.RunTrace > shard.EachPage
             """;
 

@@ -75,6 +75,7 @@ class NodeSerializerTest {
             ShardCommand.Submit.class,
             ShardCommand.StopWaiting.class,
             ShardCommand.Record.class,
+            ShardCommand.Saved.class,
             ShardCommand.Suspend.class,
             ShardCommand.Finish.class,
             ShardCommand.Cancelled.class,

@@ -3,11 +3,13 @@ package kontor.testkit;
 import static kontor.sdk.Do.about;
 import static kontor.sdk.Do.all;
 import static kontor.sdk.Do.atOnce;
+import static kontor.sdk.Do.continueAs;
 import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.first;
 import static kontor.sdk.Do.hours;
 import static kontor.sdk.Do.minutes;
+import static kontor.sdk.Do.next;
 import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.refuse;
 import static kontor.sdk.Do.scope;
@@ -29,6 +31,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.sdk.Business;
@@ -37,6 +41,7 @@ import kontor.sdk.Refusal;
 import kontor.sdk.Retry;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.Task;
+import kontor.sdk.words.WaitFilter;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Matter;
 import kontor.testkit.words.Slot;
@@ -197,6 +202,79 @@ class CancellationSamplesTest {
                 .when($.Matter.cancelled, signal(""))
                 .after(hours(2))
                 .then(noted("first false", "second done", "second true", "second undone"));
+    }
+
+    static final class Collecting implements Business {
+        final Rule collect = on($.Matter.added, first -> {
+                    note("open " + first.text());
+                    scope(hours(1), () -> {
+                        while (true) {
+                            note(next($.Matter.added, about(first.id())).text());
+                        }
+                    });
+                })
+                .joiningOpenRun();
+
+        final Rule begin =
+                on($.Matter.opened, matter -> continueAs($.Matter.resumed, new Matter.State(matter.id(), "", 0, "")));
+
+        final Rule round = on($.Matter.resumed, state -> {
+            scope(
+                    hours(1),
+                    () -> scope(days(1), () -> {
+                        while (true) {
+                            note(next(
+                                            $.Matter.approved,
+                                            about(state.id()),
+                                            WaitFilter.keepingOthers(
+                                                    one -> !one.text().equals("kept")))
+                                    .text());
+                        }
+                    }));
+            if (state.round() < 3) {
+                continueAs($.Matter.resumed, new Matter.State(state.id(), "", state.round() + 1, ""));
+            }
+            note("last " + next($.Matter.approved, about(state.id())).text());
+        });
+    }
+
+    @Test
+    void theEventsThatAStoppedBodyHasHandledStartNoRun() {
+        rehearse(Collecting.class)
+                .afterCrashAtEveryStep()
+                .when($.Matter.added, signal("a"))
+                .when($.Matter.added, signal("b"))
+                .when($.Matter.added, signal("c"))
+                .after(days(1))
+                .then(noted("open a", "b", "c"));
+    }
+
+    @Test
+    void aContinuationReceivesOnlyTheEventThatNestedScopesHaveLeft() {
+        var texts = IntStream.range(0, 30).mapToObj(String::valueOf).toList();
+        rehearse(Collecting.class)
+                .when($.Matter.opened, new Matter.Opened(ID, ""))
+                .whenAll($.Matter.approved, texts.stream().map(Samples::signal).toList())
+                .after(minutes(90))
+                .when($.Matter.approved, signal("kept"))
+                .when($.Matter.approved, signal("30"))
+                .after(days(1))
+                .then(noted(Stream.concat(texts.stream(), Stream.of("30", "last kept"))
+                        .toArray(String[]::new)));
+    }
+
+    static final class Replacing implements Business {
+        final Rule reserve =
+                on($.Matter.added, wish -> Samples.section(wish.text(), 9)).cancelOn($.Matter.added);
+    }
+
+    @Test
+    void aRunThatIsReplacedCompensatesBeforeTheNewOneBegins() {
+        rehearse(Replacing.class)
+                .afterCrashAtEveryStep()
+                .when($.Matter.added, signal("a"))
+                .when($.Matter.added, signal("b"))
+                .then(noted("a begun", "a undone", "b begun"));
     }
 
     static final class Cases implements Business {

@@ -259,19 +259,22 @@ class ConversationSamplesTest {
         final Rule joining = on(
                         $.Matter.added, item -> continueAs($.Matter.collected, new Matter.State(item.id(), "", 0, "")))
                 .joiningOpenRun();
-        final Rule resumed = on($.Matter.collected, _ -> note("resumed"));
+        final Rule resumed = on($.Matter.collected, _ -> note("resumed")).when(state -> state.round() == 0);
         final Rule inABranch = on(
                 $.Matter.started,
                 item -> scope(hours(1), () -> continueAs($.Matter.collected, new Matter.State(item.id(), "", 0, ""))));
         final Rule otherSubject =
                 on($.Matter.stopped, _ -> continueAs($.Matter.collected, new Matter.State("other", "", 0, "")));
+        final Rule rejected =
+                on($.Matter.rejected, item -> continueAs($.Matter.collected, new Matter.State(item.id(), "", 1, "")));
         final Rule withoutRule =
                 on($.Matter.closed, item -> continueAs($.Matter.resumed, new Matter.State(item.id(), "", 0, "")));
     }
 
     @Test
     void aContinuationThatCouldLoseOrRepeatEventsIsRefused() {
-        for (var verb : List.of($.Matter.added, $.Matter.started, $.Matter.stopped, $.Matter.closed)) {
+        for (var verb :
+                List.of($.Matter.added, $.Matter.started, $.Matter.stopped, $.Matter.closed, $.Matter.rejected)) {
             rehearse(Careless.class)
                     .when(verb, signal(""))
                     .thenFails("KON-2470")

@@ -37,6 +37,8 @@ class LongWorkflowsTest {
                         @Verb public record Dropped(String id) {}
                         @Verb public record Broken(String id) {}
                         @Verb public record Asked(String id) {}
+                        @Verb public record Held(String id) {}
+                        @Verb public record Copied(String id) {}
                     }""")
             .type("kiosk.Kiosk", """
                     public final class Kiosk implements Business {
@@ -53,6 +55,16 @@ class LongWorkflowsTest {
                             select(upon($.Cart.paid, about(it.id()), paid -> 0), upon($.Buyer.replied, about(it.id()), reply -> 1));
                             after(it.id(), "answered");
                         });
+                        final Rule copy = on($.Cart.copied, it -> {
+                            undo(() -> after(it.id(), "cleaned"));
+                            after(it.id(), "copying");
+                            step("copy", kontor.sdk.Do.heartbeat(seconds(30)), (key, progress) -> { for (int line = 0; ; line++) { progress.save(line); } });
+                        }).cancelOn($.Cart.dropped);
+                        final Rule hold = on($.Cart.held, it -> after(it.id(), "held " + scope(unless($.Cart.paid, about(it.id())), () -> {
+                            after(it.id(), "holding");
+                            undo(() -> after(it.id(), "released by " + db.get($.Buyer, "clerk").id()));
+                            sleep(days(9));
+                        }))).retry(Retry.never());
                         final Rule broken = on($.Cart.broken, it -> db.get($.Buyer, "nobody")).retry(Retry.never());
                         final Rule escalate = onFailure(failed -> after(failed.subject(), failed.rule() + " " + failed.code()));
                         final Rule yearly = every("0 0 1 1 *", () -> after("years", now().toString()));
@@ -204,6 +216,30 @@ class LongWorkflowsTest {
 
         operator.awaitState(run, "cancelled");
         assertThat(operator.count("Heartbeat", "{}")).isZero();
+    }
+
+    @Test
+    void aCancellationEndsALongStepAtItsNextHeartbeat() {
+        var run = send("copied", "a");
+        Operator.await(() -> operator.get("/runs/" + run), view -> view.findValue("progress") != null);
+        send("dropped", "a");
+
+        operator.awaitState(run, "cancelled");
+        awaitLines("a", "copying", "cleaned");
+    }
+
+    @Test
+    void aRetryContinuesTheFailedCompensationOfAScopeAndThenItsRun() {
+        var run = send("held", "a");
+        awaitLines("a", "holding");
+        send("paid", "a");
+        awaitLines("a", "holding", "Kiosk.hold KON-5181");
+        operator.write("POST", "/db/Buyer", "{'id':'clerk'}");
+
+        operator.write("POST", "/runs/" + run + "/retry", "");
+
+        operator.awaitState(run, "completed");
+        awaitLines("a", "holding", "Kiosk.hold KON-5181", "released by clerk", "held false");
     }
 
     @Test

@@ -61,6 +61,7 @@ public sealed interface FlowRow
      *
      * @param number rises with each such run of the shard
      * @param failedAt when it has failed; null while it is open
+     * @param cancelledAt when a message has cancelled it; null if none has
      */
     @ApiStatus.Internal
     record Cancellable(
@@ -70,7 +71,10 @@ public sealed interface FlowRow
             long number,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            Instant failedAt)
+            Instant failedAt,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Instant cancelledAt)
             implements FlowRow {
         @Override
         public String name() {

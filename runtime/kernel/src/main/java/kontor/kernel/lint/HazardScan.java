@@ -47,6 +47,10 @@ final class HazardScan {
     private int undos;
     private int nexts;
     private boolean limitsBranches;
+
+    /** Whether the next call has options with which it waits for its stopped branches in every edition. */
+    private boolean awaitsStopped;
+
     private Course course = new Course();
 
     /** The entities that the open transaction has read or tested, and the writes that it has collected. */
@@ -239,6 +243,8 @@ final class HazardScan {
             isComputed |= !call.name().equals("valueOf");
             limitsBranches |= call.owner().equals("kontor/sdk/words/Branching")
                     && call.name().equals("timeout");
+            awaitsStopped |= call.owner().equals("kontor/sdk/words/Branching")
+                    && Set.of("enough", "failFast").contains(call.name());
             if (SdkCalls.readsTime(call)) {
                 found.places().putIfAbsent(Kind.READS_TIME, place());
             }
@@ -309,9 +315,11 @@ final class HazardScan {
             boolean isFirst = call.name().equals("first");
             if (undos > undosBefore
                     && SdkCalls.choosesUndo(call)
+                    && !awaitsStopped
                     && (isFirst || limitsBranches || !body.exceptionHandlers().isEmpty())) {
                 course.pending.putIfAbsent(Kind.EFFECT_AFTER_STOPPED_UNDO, place());
             }
+            awaitsStopped = false;
             if (isFirst && nexts > nextsBefore) {
                 found.places().putIfAbsent(Kind.FIRST_OF_EVENTS, place());
             }

@@ -2,7 +2,7 @@ package kontor.kernel.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import kontor.kernel.message.Wire;
+import kontor.kernel.model.Json;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +68,7 @@ public record BranchPlan(
                 request.path(AT_ONCE).asInt(),
                 kind == StepKind.FIRST,
                 0,
-                request.has(JOIN) ? Wire.of(request.get(JOIN), EarlyEnd.class) : null);
+                request.has(JOIN) ? Json.as(request.get(JOIN), EarlyEnd.class) : null);
     }
 
     /** Returns a copy after an outcome of this size. */

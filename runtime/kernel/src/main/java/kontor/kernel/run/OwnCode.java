@@ -50,7 +50,7 @@ public final class OwnCode extends InsideStep {
     private final FileAccess files;
     private final Instant began;
     private final AtomicBoolean doubt = new AtomicBoolean();
-    private final StepProgress progress;
+    private @Nullable StepProgress progress;
     private Consumer<Runnable> stopper = Runnable::run;
     private volatile boolean interrupted;
 
@@ -78,7 +78,6 @@ public final class OwnCode extends InsideStep {
         this.code = code;
         this.key = key;
         this.timeout = timeout;
-        this.progress = new StepProgress(step.title(), this::position, this::isInterrupted);
     }
 
     private JsonNode position(@Nullable Object value) {
@@ -90,7 +89,10 @@ public final class OwnCode extends InsideStep {
 
     /** What the body of a long step reports to. */
     @ApiStatus.Internal
-    public StepProgress progress() {
+    public synchronized StepProgress progress() {
+        if (progress == null) {
+            progress = new StepProgress(step.title(), this::position, this::isInterrupted);
+        }
         return progress;
     }
 

@@ -24,6 +24,7 @@ public final class StepProgress implements Heartbeat.Progress {
     private final String title;
     private final Function<Object, JsonNode> toJson;
     private final BooleanSupplier isGivenUp;
+    private volatile BooleanSupplier isUnwanted = () -> false;
     private volatile @Nullable JsonNode last;
     private volatile Listener listener = _ -> {};
     private volatile Function<JsonNode, StepRecord> toRecord = _ -> {
@@ -47,6 +48,11 @@ public final class StepProgress implements Heartbeat.Progress {
     public void begin(@Nullable JsonNode saved, Function<JsonNode, StepRecord> record) {
         last = saved;
         toRecord = record;
+    }
+
+    /** Sets the test of whether the run winds down. An ordinary step is finished then, but a long one may take hours. */
+    public void endIf(BooleanSupplier windsDown) {
+        isUnwanted = windsDown;
     }
 
     public void reportTo(Listener host) {
@@ -84,7 +90,7 @@ public final class StepProgress implements Heartbeat.Progress {
 
     @Override
     public void beat() throws InterruptedException {
-        if (isGivenUp.getAsBoolean()) {
+        if (isGivenUp.getAsBoolean() || isUnwanted.getAsBoolean()) {
             throw new InterruptedException(title + " has been given up");
         }
         listener.reported(null);

@@ -39,12 +39,13 @@ public final class Undo {
 
     private Undo() {}
 
-    /** Whether a run that failed permanently with this error is compensated. */
+    /** Whether a run that failed permanently with this error is compensated. If its stopped branches could not be, it goes on once they are. */
     public static boolean follows(Refused error) {
         return !CODE_CHANGED.contains(error.code())
                 && !error.code().equals(Erasure.RUN_FAILED)
                 && !Code.BATCH_MAY_REPEAT.is(error.code())
                 && !Code.RETRY_MAY_REPEAT.is(error.code())
+                && !Code.BRANCHES_NOT_UNDONE.is(error.code())
                 && !Code.SECRET_LOST.is(error.code());
     }
 

@@ -1,6 +1,7 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param count how many the step has, at most 8
  */
 public record WaitKey(int step, int which, int count) {
+    private static final String LEFT = "left";
 
     /** The member of a wait's outcome that names the caller who answered a task. */
     @ApiStatus.Internal
@@ -110,6 +112,17 @@ public record WaitKey(int step, int which, int count) {
     public static boolean isAboutTask(String target, JsonNode request, JsonNode outcome) {
         return target.equals(Names.TASK_COMPLETED)
                 || typeOf(target, request, outcome).equals(Names.TASK_COMPLETED);
+    }
+
+    /** Returns a copy of an outcome which says that its message stays for later waits. */
+    @ApiStatus.Internal
+    public static JsonNode left(JsonNode outcome) {
+        return outcome.<ObjectNode>deepCopy().put(LEFT, true);
+    }
+
+    @ApiStatus.Internal
+    public static boolean isLeft(JsonNode outcome) {
+        return outcome.has(LEFT);
     }
 
     /** Returns the stamp of the message with which a step has ended. */

@@ -175,6 +175,7 @@ public final class WaitSteps {
             var found = correction.apply(
                     steps.suspend(StepKind.NEXT, type, request, step -> cases.suspension(step, all, due)));
             if (!found.isNull() && limit != null && limit.excludes(WaitKey.acceptedOf(found))) {
+                markLeft(found);
                 found = Json.of(null);
             }
             if (WaitKey.isAboutTask(type, request, found)) {
@@ -195,6 +196,20 @@ public final class WaitSteps {
                 }
                 return found;
             }
+            if (!steps.seen().isTaken(found.get("id").asText())) {
+                markLeft(found);
+            }
+        }
+    }
+
+    /** The parent of a stopped scope learns from the record alone which messages are used up. */
+    private void markLeft(JsonNode found) {
+        var journal = steps.journal();
+        if (!steps.levels().isRoot()
+                && !WaitKey.isLeft(found)
+                && journal.recordedAt(journal.next()) == null
+                && !journal.compensations().isReplaying()) {
+            journal.correct(WaitKey.left(found));
         }
     }
 

@@ -200,7 +200,7 @@ public final class ShardMachine {
         rows = new WaitingRows(outbox, pages, turns, table);
         runs = new Runs(
                 context, turns, order, queue, reads, table, passes, batches, coordinator, loadedRuns, dispatcher, rows);
-        cancellable = new CancellableRuns(context, outbox);
+        cancellable = new CancellableRuns(context, outbox, order, reads);
         inbox = new Inbox(context, waiters, pages, runs, participants, queue, events, cancellable);
         ticks = new Ticks(context, inbox, reads, each, snapshot);
         completion = new RunCompletion(
@@ -294,6 +294,7 @@ public final class ShardMachine {
         var places = new RecoveredEvents(order, turns, events);
         places.begin(snapshot.flow(), all, out);
         RecoveryOrder.visit(all, order::keyOf, run -> order.isTurnTaken(run.rule(), run.subject()), run -> {
+            cancellable.placeBefore(run);
             if (!places.reach(run)) {
                 return;
             }
@@ -310,6 +311,7 @@ public final class ShardMachine {
             }
         });
         places.end();
+        cancellable.placeRest();
         return timeouts;
     }
 
@@ -539,6 +541,7 @@ public final class ShardMachine {
         }
         ticks.loaded(active, Moment.of(now), out);
         events.loaded(run, active);
+        dispatcher.release(run, out);
         runs.readAgain(run, out);
         endRead(run);
     }
@@ -559,6 +562,7 @@ public final class ShardMachine {
             jointUndo.loaded(run, null, Moment.of(now), out);
             waiters.ended(run, out);
             events.loaded(run, null);
+            dispatcher.release(run, out);
             if (runs.isQueued(run)) {
                 dispatcher.forget(run, out);
             }

@@ -38,6 +38,7 @@ final class Pairing {
                     FAILURES,
                     BATCH,
                     INHERITED,
+                    RECEIVED,
                     ARRIVED,
                     SETTLED,
                     UNDO,

@@ -2,6 +2,8 @@ package kontor.sdk.words;
 
 import java.time.Instant;
 import java.time.ZoneId;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
 import kontor.sdk.spi.Zones;
 
@@ -18,9 +20,13 @@ public record Schedule(String cron, ZoneId zone) {
         return new Schedule(cron, ZoneId.of("UTC"));
     }
 
-    /** Returns the schedule of a cron expression in a time zone, such as {@code Europe/Berlin}. */
+    /** Returns the schedule of a cron expression in a time zone, such as {@code Europe/Berlin}. Refused (KON-2469) if there is no such zone. */
     public static Schedule of(String cron, String zone) {
-        return new Schedule(cron, Zones.of(zone));
+        try {
+            return new Schedule(cron, Zones.of(zone));
+        } catch (KontorException e) {
+            throw new KontorException(Code.INVALID_SCHEDULE, String.valueOf(e.getMessage()), e);
+        }
     }
 
     /**

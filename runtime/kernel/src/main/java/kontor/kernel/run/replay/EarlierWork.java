@@ -152,6 +152,7 @@ public final class EarlierWork {
                     BATCH,
                     PAYLOADS,
                     INHERITED,
+                    RECEIVED,
                     CLOCK,
                     VERSION,
                     CALENDAR,

@@ -795,15 +795,21 @@ public final class RunJournal {
         sends.add(send);
     }
 
-    /** Notes a message that the run has taken. The record of its next step reports that, once. */
-    void received(String message) {
-        if (!recorded.containsKey(next)) {
-            received.add(message);
-        }
-    }
+    /** Returns what notes the messages that the run takes. The record of its next step reports them, once. */
+    SeenMessages.Receipts receipts() {
+        return new SeenMessages.Receipts() {
+            @Override
+            public void taken(String message) {
+                if (!recorded.containsKey(next)) {
+                    received.add(message);
+                }
+            }
 
-    void putBack(String message) {
-        received.remove(message);
+            @Override
+            public void putBack(String message) {
+                received.remove(message);
+            }
+        };
     }
 
     /** Gives the current step another outcome, on which the run has not acted yet. */
@@ -841,6 +847,12 @@ public final class RunJournal {
     /** Adds a test of whether the run has been cancelled without knowing it. It is made once, before the attempt's first new step. */
     public void stopIf(BooleanSupplier isCancelled) {
         windDown.watch(isCancelled);
+    }
+
+    /** Returns a test, for any thread, of whether the run has been cancelled and has not begun to compensate. */
+    public BooleanSupplier cancellation() {
+        boolean compensates = compensations.isCompensating();
+        return () -> !compensates && (run.isCancelling() || host.isStopping());
     }
 
     /** Ends a body that has reached its end after such a test has succeeded. */

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import kontor.kernel.message.Message;
 import kontor.kernel.run.Handover;
@@ -40,6 +39,9 @@ public final class SeenMessages {
     /** The member of a branch's result with the messages that it has taken. */
     private static final String TAKEN = "taken";
 
+    /** The member with the times up to which its waits have read, which a continuation of its parent needs. */
+    private static final String REACHED = "reached";
+
     private final SequencedMap<String, Taken> taken = new LinkedHashMap<>();
 
     /** The messages that each kind of wait has received, in their order, also those that it has put back. */
@@ -49,13 +51,17 @@ public final class SeenMessages {
 
     private final WaitPositions positions = new WaitPositions();
     private @Nullable Instant inheritedStart;
-    private Consumer<String> onTaken = _ -> {};
-    private Consumer<String> onPutBack = _ -> {};
+    private @Nullable Receipts receipts;
 
-    /** Sets what sees the id of each message that a wait or a branch takes from now on, or puts back. */
-    void observe(Consumer<String> taking, Consumer<String> puttingBack) {
-        onTaken = taking;
-        onPutBack = puttingBack;
+    /** Sees the id of each message that a wait or a branch takes, or puts back. */
+    interface Receipts {
+        void taken(String message);
+
+        void putBack(String message);
+    }
+
+    void observe(Receipts observer) {
+        receipts = observer;
     }
 
     void inherit(Handover handover, UnaryOperator<String> currentName) {
@@ -94,8 +100,8 @@ public final class SeenMessages {
             received.computeIfAbsent(entry.kind(), _ -> new LinkedHashMap<>()).put(entry.id(), entry.accepted());
         }
         boolean isNew = taken.putIfAbsent(entry.id(), entry) == null;
-        if (isNew) {
-            onTaken.accept(entry.id());
+        if (isNew && receipts != null) {
+            receipts.taken(entry.id());
         }
         return isNew;
     }
@@ -104,7 +110,9 @@ public final class SeenMessages {
     @ApiStatus.Internal
     public void putBack(String message) {
         taken.remove(message);
-        onPutBack.accept(message);
+        if (receipts != null) {
+            receipts.putBack(message);
+        }
     }
 
     @ApiStatus.Internal
@@ -138,6 +146,13 @@ public final class SeenMessages {
                         .add(hasKind ? one.kind() : "");
             }
         }
+        positions
+                .reachedAmong(kind -> isGapless.getOrDefault(kind, false))
+                .forEach(floor -> result.withArrayProperty(REACHED)
+                        .addArray()
+                        .add(floor.type())
+                        .add(floor.kind())
+                        .add(floor.at().toString()));
         return result;
     }
 
@@ -153,6 +168,12 @@ public final class SeenMessages {
                     currentName.apply(one.get(1).asText()),
                     Instant.parse(one.get(2).asText()),
                     one.get(3).asText()));
+        }
+        for (var one : result.path(REACHED)) {
+            positions.reach(new Floor(
+                    currentName.apply(one.get(0).asText()),
+                    one.get(1).asText(),
+                    Instant.parse(one.get(2).asText())));
         }
     }
 

@@ -105,11 +105,11 @@ public final class Steps {
         this.callerFiles =
                 new CallerFiles(levels.message(), () -> host.provisions().files());
         if (journal.recordedAt(0) instanceof StepRecord first && StepKind.INHERITED.is(first)) {
-            seen.inherit(Handover.in(first), this::currentNameOf);
+            seen.inherit(Handover.in(first), type -> nameIn(code, type));
         }
         seen.take(message().id(), message().type(), message().accepted());
         if (rule.flow().exclusive() && ticket.run().row() == null) {
-            seen.observe(journal::received, journal::putBack);
+            seen.observe(journal.receipts());
         }
     }
 
@@ -291,11 +291,20 @@ public final class Steps {
 
     /** Translates the type of a message, which another run may know from another release. */
     public String currentNameOf(String type) {
+        return nameIn(code, type);
+    }
+
+    private static String nameIn(Model code, String type) {
         return code.verb(type) instanceof VerbModel verb ? verb.name() : type;
     }
 
     /** Begins a wait for messages. Its kind survives a rename of their type or of its subject. */
     public SeenMessages.Wait waitFor(String type, Map<String, String> where) {
+        return waitFor(type, where, seen);
+    }
+
+    /** The same among the messages of another run. */
+    public SeenMessages.Wait waitFor(String type, Map<String, String> where, SeenMessages among) {
         var named = new TreeMap<>(where);
         var subject = code.verb(type) instanceof VerbModel verb && verb.subject() != null
                 ? named.remove(verb.subject())
@@ -304,7 +313,7 @@ public final class Steps {
             named.put(Condition.SUBJECT, subject);
         }
         var origin = levels.origin();
-        return seen
+        return among
         .new Wait(
                 type,
                 WaitPositions.kindOf(code.lineage().spellings(type).getFirst(), named),

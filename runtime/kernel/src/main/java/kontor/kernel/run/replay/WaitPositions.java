@@ -13,6 +13,7 @@ import java.util.SequencedCollection;
 import java.util.SequencedMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kontor.kernel.message.Ids;
@@ -59,6 +60,12 @@ final class WaitPositions {
     /** Notes that a kind of wait has seen all its messages before a time. */
     void reach(Floor floor) {
         reached.putLast(floor.kind(), later(floor, reached.get(floor.kind())));
+    }
+
+    List<Floor> reachedAmong(Predicate<String> kinds) {
+        return reached.values().stream()
+                .filter(floor -> kinds.test(floor.kind()))
+                .toList();
     }
 
     private static Floor later(Floor one, @Nullable Floor other) {

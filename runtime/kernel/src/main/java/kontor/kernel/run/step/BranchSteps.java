@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import kontor.kernel.Limits;
-import kontor.kernel.message.Wire;
 import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.SecretParts;
@@ -26,6 +25,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Computation;
 import kontor.sdk.Lambdas.Task;
+import kontor.sdk.Refusal;
 import kontor.sdk.Rule.Guarantee;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Branching;
@@ -115,8 +115,18 @@ public final class BranchSteps {
                 code);
         JointUndoSteps.registerIfNeeded(steps);
         var form = form(call);
+        int step = journal.next();
         var outcomes = outcomes(call);
-        outcomes.requireEnoughOrCancelled();
+        try {
+            outcomes.requireEnoughOrCancelled();
+        } catch (Refusal refusal) {
+            // After a failure, the last step must stay the one that a retry repeats.
+            StoppedBody.takeMessages(step, host, steps);
+            throw refusal;
+        }
+        if (outcomes.result(0) == null) {
+            StoppedBody.takeMessages(step, host, steps);
+        }
         var _ = value(outcomes.result(0), Void.class, form);
         return outcomes.result(0) != null;
     }
@@ -224,7 +234,7 @@ public final class BranchSteps {
         } else {
             request.put(BranchPlan.AT_ONCE, call.options().atOnce()).put(FORM, call.form());
             if (!call.options().join().equals(Branching.Join.PLAIN)) {
-                request.set(BranchPlan.JOIN, Wire.tree(earlyEndOf(call)));
+                request.set(BranchPlan.JOIN, Json.of(earlyEndOf(call)));
             }
         }
         var items = request.putArray(BranchPlan.ITEMS);

@@ -107,7 +107,7 @@ public final class MessageSteps {
                         "was given a message about '" + message.subject() + "'; expected one about the run's subject '"
                                 + subject + "', or without a subject. Use send(...) for another");
             }
-            var handover = steps.seen().handOver(ticket.message(), passesTurnTo(verb));
+            var handover = steps.seen().handOver(ticket.message(), passesTurnTo(verb, message.about(subject)));
             steps.outgoing(new Outgoing(message.about(subject), true, null));
             return Wire.tree(handover);
         });
@@ -121,7 +121,7 @@ public final class MessageSteps {
     }
 
     /** Whether the rules of a continuation have this rule's exclusive turn. The events that wait for it must not start runs in between. */
-    private boolean passesTurnTo(Verb<?> verb) {
+    private boolean passesTurnTo(Verb<?> verb, Message message) {
         var model = host.model();
         var next = model.rulesFor(verb.name()).stream()
                 .filter(one -> one.listens() instanceof RuleModel.Listens.To)
@@ -129,6 +129,11 @@ public final class MessageSteps {
         if (next.size() != 1) {
             throw misplaced("was given " + verb.name() + ", to which " + next.size()
                     + " rules listen; expected one. Declare a verb for the continuation alone");
+        }
+        if (next.getFirst().flow().collect() != null || !next.getFirst().when().test(message)) {
+            throw misplaced(
+                    "leads to " + next.getFirst().name()
+                            + ", whose when(...), debounce(...) or batch(...) would drop or merge the message; let that rule take each one");
         }
         var scope = GateId.scopeOfTurn(model, rule);
         boolean sharesTurn = next.getFirst().flow().exclusive()

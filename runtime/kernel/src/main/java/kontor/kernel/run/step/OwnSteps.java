@@ -200,6 +200,7 @@ public final class OwnSteps {
                 .begin(
                         tried.progress(),
                         position -> journal.openRecord(tried.at(position).notes(), tried.began(), tried.attempts()));
+        code.progress().endIf(journal.cancellation());
         // An attempt that is not counted as a failure was cut off, or has ended in doubt.
         code.doubt().set(step.kind() == StepKind.SQL && (replaced != null || tried.attempts() > tried.failures() + 1));
         return switch (journal.secrets().struck(execute(code))) {

@@ -50,6 +50,10 @@ public final class PendingReads {
         }
     }
 
+    public boolean isBeingRead(String run) {
+        return reads.containsKey(run);
+    }
+
     /** Whether a run will execute as soon as a read under way is done. */
     public boolean anyStarting() {
         return !starting.isEmpty();

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.flow.FlowRow.Cancellable;
 import kontor.kernel.flow.GateSignal;
@@ -18,9 +18,11 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.Out;
 import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.kernel.shard.core.Outbox;
+import kontor.kernel.shard.core.PendingReads;
 import kontor.kernel.shard.core.ShardContext;
-import org.jspecify.annotations.Nullable;
+import kontor.kernel.shard.scheduling.TurnOrder;
 
 /**
  * The runs of the rules that have {@code cancelOn}, by subject. The message that cancels them comes to the same shard, so they are cancelled in the record
@@ -29,13 +31,25 @@ import org.jspecify.annotations.Nullable;
 public final class CancellableRuns {
     private final ShardContext context;
     private final Outbox outbox;
-    private final Map<String, List<Cancellable>> bySubject = new HashMap<>();
+    private final TurnOrder order;
+    private final PendingReads reads;
+
+    /** By subject and by run. */
+    private final Map<String, Map<String, Cancellable>> bySubject = new HashMap<>();
+
+    /** During a recovery, the cancelled runs that have no place yet, by subject. */
+    private final Map<String, List<Cancellable>> unplaced = new HashMap<>();
+
     private long lastNumber;
 
-    public CancellableRuns(ShardContext context, Outbox outbox) {
+    public CancellableRuns(ShardContext context, Outbox outbox, TurnOrder order, PendingReads reads) {
         this.context = context;
         this.outbox = outbox;
+        this.order = order;
+        this.reads = reads;
     }
+
+    // --- recovery
 
     /** Takes the stored rows, and deletes those of failed runs that retention may have deleted. */
     public void recover(List<FlowRow> rows, Instant now, Out out) {
@@ -47,72 +61,95 @@ public final class CancellableRuns {
                 out.boundary();
             } else if (row instanceof Cancellable one) {
                 add(one);
+                if (one.cancelledAt() != null) {
+                    unplaced.computeIfAbsent(one.subject(), _ -> new ArrayList<>(1))
+                            .add(one);
+                }
             }
         }
     }
 
+    /** Restores the places of the runs that were cancelled before a recovered run was accepted. A recovery does not list those that sleep. */
+    public void placeBefore(ListedRun run) {
+        if (run.hasNotBegun() && unplaced.get(run.subject()) instanceof List<Cancellable> rows) {
+            var earlier = rows.stream()
+                    .filter(row ->
+                            row.cancelledAt() != null && !row.cancelledAt().isAfter(run.startedAt()))
+                    .toList();
+            rows.removeAll(earlier);
+            earlier.forEach(this::place);
+        }
+    }
+
+    /** Restores the remaining places. */
+    public void placeRest() {
+        unplaced.values().forEach(rows -> rows.forEach(this::place));
+        unplaced.clear();
+    }
+
+    private void place(Cancellable row) {
+        order.reserve(row.run(), row.rule(), row.subject(), Objects.requireNonNull(row.cancelledAt()));
+        reads.answered(row.run());
+    }
+
+    // --- runs
+
     private void add(Cancellable row) {
         lastNumber = Math.max(lastNumber, row.number());
-        bySubject.computeIfAbsent(row.subject(), _ -> new ArrayList<>(1)).add(row);
+        bySubject.computeIfAbsent(row.subject(), _ -> HashMap.newHashMap(1)).put(row.run(), row);
+    }
+
+    private void save(Cancellable row, Out out) {
+        add(row);
+        out.event(new ShardEvent.FlowMoved(row.name(), row));
+    }
+
+    private void delete(Cancellable row, Out out) {
+        bySubject.computeIfPresent(
+                row.subject(), (_, rows) -> rows.remove(row.run()) != null && rows.isEmpty() ? null : rows);
+        out.event(new ShardEvent.FlowMoved(row.name(), null));
     }
 
     /** Notes a run that has been accepted or retried. */
     public void opened(RunRecord run, Out out) {
-        put(run, null, out);
-    }
-
-    private void put(RunRecord run, @Nullable Instant failedAt, Out out) {
-        if (run.row() == null
-                && context.model().rule(run.rule()) instanceof RuleModel rule
-                && !rule.flow().openRuns().cancelledBy().isEmpty()) {
-            remove(run);
-            var row = new Cancellable(run.id(), rule.name(), run.subject(), lastNumber + 1, failedAt);
-            add(row);
-            out.event(new ShardEvent.FlowMoved(row.name(), row));
+        if (run.row() == null && !typesOf(run.rule()).isEmpty()) {
+            save(new Cancellable(run.id(), run.rule(), run.subject(), lastNumber + 1, null, null), out);
         }
     }
 
-    private @Nullable Cancellable remove(RunRecord run) {
-        var rows = bySubject.isEmpty() ? null : bySubject.get(run.subject());
-        var row = rows == null
-                ? null
-                : rows.stream()
-                        .filter(one -> one.run().equals(run.id()))
-                        .findFirst()
-                        .orElse(null);
-        if (rows != null && rows.remove(row) && rows.isEmpty()) {
-            bySubject.remove(run.subject());
-        }
-        return row;
+    private List<String> typesOf(String rule) {
+        return context.model().rule(rule) instanceof RuleModel known
+                ? known.flow().openRuns().cancelledBy()
+                : List.of();
     }
 
     public void ended(RunRecord run, Out out) {
-        if (remove(run) instanceof Cancellable row) {
-            out.event(new ShardEvent.FlowMoved(row.name(), null));
+        if (bySubject.getOrDefault(run.subject(), Map.of()).get(run.id()) instanceof Cancellable row) {
             if (run.state() == RunState.FAILED) {
-                put(run, run.endedAt(), out);
+                save(new Cancellable(row.run(), row.rule(), row.subject(), row.number(), run.endedAt(), null), out);
+            } else {
+                delete(row, out);
             }
         }
     }
 
     /** Cancels the runs that a message concerns. The newest goes first, so that none gets the turn of another. */
     void accepted(Message message, Instant now, Out out) {
-        var model = context.model();
-        if (!model.cancels(message.type()) || !(bySubject.get(message.subject()) instanceof List<Cancellable> rows)) {
+        if (!context.model().cancels(message.type())) {
             return;
         }
-        var type = model.lexicon().currentName(message.type());
-        var cancelled = rows.stream()
-                .filter(row -> model.rule(row.rule()) instanceof RuleModel rule
-                        && rule.flow().openRuns().cancelledBy().contains(type))
+        var type = context.model().lexicon().currentName(message.type());
+        var cancelled = bySubject.getOrDefault(message.subject(), Map.of()).values().stream()
+                .filter(row -> row.cancelledAt() == null && typesOf(row.rule()).contains(type))
                 .sorted(Comparator.comparingLong(Cancellable::number).reversed())
                 .toList();
-        rows.removeAll(Set.copyOf(cancelled));
-        if (rows.isEmpty()) {
-            bySubject.remove(message.subject());
-        }
         for (var row : cancelled) {
-            out.event(new ShardEvent.FlowMoved(row.name(), null));
+            if (row.failedAt() == null) {
+                save(new Cancellable(row.run(), row.rule(), row.subject(), row.number(), null, now), out);
+                order.reserve(row.run(), row.rule(), row.subject(), now);
+            } else {
+                delete(row, out);
+            }
             outbox.signal(
                     context.shard(),
                     new GateSignal.Cancel(row.run(), Cancellations.byMessage(message, now), row.failedAt() != null),

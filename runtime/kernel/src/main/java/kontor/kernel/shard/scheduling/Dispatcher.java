@@ -128,6 +128,9 @@ public final class Dispatcher {
         var run = loaded.run;
         reads.changed(run.id());
         var rule = context.model().ruleOf(run);
+        if (turns.find(run.id()) instanceof Place reserved) {
+            reserved.isReserved = false;
+        }
         boolean sharesTurns = order.sharesTurns(run);
         var known = sharesTurns ? order.placeOf(run, loaded.message.cause()) : turns.find(run.id());
         var hasPass = table.has(run.id());
@@ -326,6 +329,13 @@ public final class Dispatcher {
             order.endBranches(place, out);
             handOn(place, out);
             turns.remove(place);
+        }
+    }
+
+    /** Ends the reservation of a cancelled run that has been read, and has to wait before it can compensate. */
+    public void release(String run, Out out) {
+        if (turns.find(run) instanceof Place place && place.isReserved && !reads.isBeingRead(run)) {
+            forget(run, out);
         }
     }
 

@@ -295,7 +295,11 @@ public final class Runs {
      */
     public void compensate(LoadedRun loaded, Refused error, Instant now, Out out) {
         var id = loaded.run.id();
-        var lacksTurnSince = turns.find(id) == null || loaded.run.lacksTurn() ? now : null;
+        var lacksTurnSince = !(turns.find(id) instanceof Place place)
+                        || (place.isReserved && !place.hasTurn())
+                        || loaded.run.lacksTurn()
+                ? now
+                : null;
         var queued = context.after(Transition.COMPENSATE, loaded.run, PreviousAttempt.FAILED);
         moved(loaded, queued.atAttempt(1, lacksTurnSince).withError(error), null, out);
         blocked.remove(id);

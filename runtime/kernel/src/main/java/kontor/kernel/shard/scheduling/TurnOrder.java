@@ -139,6 +139,20 @@ public final class TurnOrder {
                 && !known.flow().limits().isEmpty();
     }
 
+    /** Gives a run that a message has cancelled the place of that message, so that later runs do not pass its compensation while it is being read. */
+    public void reserve(String run, String rule, String subject, Instant now) {
+        if (turns.find(run) == null
+                && !table.has(run)
+                && context.model().rule(rule) instanceof RuleModel known
+                && !known.flow().openRuns().cancelledBy().isEmpty()
+                && !known.options().parallel()
+                && !known.flow().exclusive()
+                && known.flow().collect() == null
+                && (known.sharesTurns() || known.flow().limits().isEmpty())) {
+            join(run, rule, subject, now, Claim.PLAIN, null).isReserved = true;
+        }
+    }
+
     /** Whether a run keeps its shared turn while it waits at a gate. Behind an exclusive run, that could last for months. */
     boolean keepsTurnAtGate(String rule) {
         return sharing(rule) instanceof RuleModel known

@@ -112,6 +112,9 @@ public final class Turns {
 
         /** Whether an operator has retried it during a pause. */
         boolean isRetry;
+
+        /** Whether it only holds the place of a cancelled run until that has been read. */
+        boolean isReserved;
         /** Whether it keeps its turn while its branches are at work. */
         boolean waitsForBranches;
 

@@ -186,7 +186,11 @@ final class Interpreter {
                     self.proceed();
                 });
             case Sleep _, Ask _, Next _, Select _
-            when strand.since < 0 -> moves.add((next, self) -> self.since = next.day);
+            when strand.since < 0 ->
+                moves.add((next, self) -> {
+                    self.since = next.day;
+                    self.act();
+                });
             case Sleep _, Ask _ -> addIf(isDue, moves, (_, self) -> self.proceed());
             case Next wait -> receive(world, strand, wait, isDue, moves);
             case Select select -> select(world, strand, select, isDue, moves);
@@ -196,9 +200,21 @@ final class Interpreter {
             case Inner.Await(var branches) ->
                 addIf(world.all(branches).stream().allMatch(Strand::hasEnded), moves, (_, self) -> self.proceed());
             case Inner.UndoBranches(var branches) -> moves.add((next, self) -> undoBranches(next, self, branches));
+            case Inner.TakeFrom(int body) ->
+                moves.add((next, self) -> {
+                    self.taken.addAll(handled(next, body));
+                    self.proceed();
+                });
             default -> throw new IllegalStateException("no instruction: " + instruction);
         }
         return moves;
+    }
+
+    private static List<Integer> handled(World world, int number) {
+        var strand = world.strands.get(number);
+        return Stream.concat(
+                        strand.handled.stream(), strand.parts.stream().flatMap(part -> handled(world, part).stream()))
+                .toList();
     }
 
     private static <T> void addIf(boolean isPossible, List<T> moves, T move) {
@@ -210,6 +226,9 @@ final class Interpreter {
     /** A strand that is stopped while it waits for branches takes these along. */
     private static void stop(World world, Strand self) {
         if (!self.todo.isEmpty() && self.todo.getFirst() instanceof Inner.Join join) {
+            if (!join.fork().isFirst()) {
+                self.parts.addAll(join.branches());
+            }
             for (var branch : world.all(join.branches())) {
                 if (branch.state == State.COMPLETED) {
                     branch.compensate();
@@ -279,6 +298,7 @@ final class Interpreter {
                 world.written < lines.size() && lines.get(world.written).equals(line(label, what, world.day));
         world.written = isExpected ? world.written + 1 : Integer.MAX_VALUE;
         self.hasBegun = true;
+        self.act();
         self.proceed();
     }
 
@@ -301,6 +321,8 @@ final class Interpreter {
                     self.taken.add(event.number());
                     if (passes(wait, event)) {
                         self.proceed(new Inner.Write(wait.label(), "event " + event.number()));
+                    } else {
+                        self.act();
                     }
                 }));
         // An event of the last day may have come after the limit, although it is there.
@@ -426,6 +448,10 @@ final class Interpreter {
                 ? new Refuse()
                 : new Inner.Write(join.fork().label(), Objects.requireNonNullElse(result, "caught"));
         self.proceed(then);
+        if (join.fork().kind() == Fork.Kind.SCOPE) {
+            self.todo.addFirst(new Inner.TakeFrom(join.branches().getFirst()));
+            self.parts.addAll(join.branches());
+        }
         if (isSecondEdition
                 || join.fork().kind() == Fork.Kind.SCOPE
                 || join.fork().enough() > 0

@@ -33,6 +33,9 @@ final class Strand {
 
         /** Compensates branches that have completed. */
         record UndoBranches(List<Integer> branches) implements Inner {}
+
+        /** Takes the events on which the body of a scope has acted. */
+        record TakeFrom(int body) implements Inner {}
     }
 
     /** Its remaining statements and inner instructions. */
@@ -43,6 +46,12 @@ final class Strand {
 
     /** The events that none of its waits can receive any more. */
     final SortedSet<Integer> taken = new TreeSet<>();
+
+    /** The events that it had taken when it last wrote or began to wait, before any compensation. */
+    final SortedSet<Integer> handled = new TreeSet<>();
+
+    /** The branches of the call at which it was stopped, and the bodies of its scopes. */
+    final List<Integer> parts = new ArrayList<>();
 
     State state = State.RUNNING;
     boolean isStopped;
@@ -61,6 +70,8 @@ final class Strand {
         copy.undos.addAll(undos);
         copy.taken.addAll(taken);
         copy.state = state;
+        copy.handled.addAll(handled);
+        copy.parts.addAll(parts);
         copy.isStopped = isStopped;
         copy.hasBegun = hasBegun;
         copy.since = since;
@@ -69,11 +80,17 @@ final class Strand {
     }
 
     List<?> key() {
-        return List.of(todo, undos, taken, state, isStopped, hasBegun, since);
+        return List.of(todo, undos, taken, state, isStopped, hasBegun, since, handled, parts);
     }
 
     boolean hasEnded() {
         return state == State.COMPLETED || state == State.UNDONE;
+    }
+
+    void act() {
+        if (state == State.RUNNING) {
+            handled.addAll(taken);
+        }
     }
 
     /** Replaces its present instruction. */

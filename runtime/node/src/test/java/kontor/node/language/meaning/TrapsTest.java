@@ -14,7 +14,6 @@ import static kontor.sdk.Do.select;
 import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.sleep;
 import static kontor.sdk.Do.sleepUntil;
-import static kontor.sdk.Do.step;
 import static kontor.sdk.Do.undo;
 import static kontor.sdk.Do.unless;
 import static kontor.sdk.Do.upon;
@@ -93,7 +92,7 @@ class TrapsTest {
                 .when(it -> it.id().equals("orders"));
 
         final Rule start = on($.Recital.cued, it -> {
-                    step("boot", _ -> Thread.sleep(300));
+                    sleep(Duration.ofMillis(300));
                     note(it.id(), "up");
                 })
                 .exclusiveWith("machine")

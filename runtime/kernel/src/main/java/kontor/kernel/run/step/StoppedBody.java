@@ -1,0 +1,94 @@
+package kontor.kernel.run.step;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.stream.IntStream;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome.Done;
+import kontor.kernel.model.Json;
+import kontor.kernel.run.BranchPlan;
+import kontor.kernel.run.RunHost;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.WaitKey;
+import kontor.kernel.run.replay.SeenMessages;
+import kontor.kernel.run.replay.Steps;
+import kontor.kernel.run.replay.StoreRefusal;
+import kontor.kernel.run.replay.Values;
+import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+
+/**
+ * Finds the messages that the body of a scope had used up when it was stopped or failed, so that the run does not receive them again. It has no result that
+ * could name them. A message counts once an effect or a further wait has followed it; the last one stays for the run if the body did not get to handle it.
+ */
+final class StoppedBody {
+    private final RunHost host;
+    private final Steps steps;
+    private final SeenMessages seen = new SeenMessages();
+
+    private StoppedBody(RunHost host, Steps steps) {
+        this.host = host;
+        this.steps = steps;
+    }
+
+    /** Takes them, as a step, for the scope at an earlier step. */
+    static void takeMessages(int scope, RunHost host, Steps steps) {
+        var found = steps.read(StepKind.RECEIVED, "", Json.object(), _ -> {
+            var body = new StoppedBody(host, steps);
+            body.visit(EachPage.id(steps.runId(), scope, 0));
+            return new Done(body.seen.addTo(Json.object()));
+        });
+        steps.seen().takeFrom(Values.done(found), steps::currentNameOf);
+    }
+
+    private void visit(String page) {
+        StoreRefusal.await(host, host.store().message(Message.RUNS, page)).stream()
+                .flatMap(logged -> logged.runs().stream())
+                .flatMap(run -> StoreRefusal.await(host, host.store().parked(run.id())).stream())
+                .forEach(this::visit);
+    }
+
+    private void visit(ActiveRun branch) {
+        var own = branch.steps().stream()
+                .takeWhile(step -> !StepKind.UNDOING.is(step))
+                .toList();
+        int lastAct = own.stream()
+                .filter(StoppedBody::isAct)
+                .mapToInt(StepRecord::index)
+                .max()
+                .orElse(-1);
+        for (var step : own) {
+            if (StepKind.ALL.is(step)) {
+                visitBranches(branch.run().id(), step);
+            } else if (step.outcome() instanceof Done(var value) && !value.isNull() && step.index() < lastAct) {
+                take(step, value);
+            }
+        }
+    }
+
+    private static boolean isAct(StepRecord step) {
+        return StepKind.of(step).hasEffect() || StepKind.NEXT.is(step) || StepKind.SLEEP.is(step);
+    }
+
+    /** The branches of a call that has ended have reported their messages, except for a stopped scope. */
+    private void visitBranches(String parent, StepRecord call) {
+        var plan = BranchPlan.of(call);
+        if (call.outcome() == null || plan.others() == BranchPlan.Others.STOPPED_WITH_COMMANDS) {
+            IntStream.range(0, plan.count()).forEach(item -> visit(EachPage.id(parent, call.index(), item)));
+        }
+    }
+
+    private void take(StepRecord step, JsonNode value) {
+        if (StepKind.NEXT.is(step)) {
+            var matched = WaitKey.casesOf(step).get(WaitKey.whichOf(value));
+            var id = value.get("id").asText();
+            if (steps.waitFor(steps.currentNameOf(matched.type()), matched.where(), seen)
+                            .receive(id, WaitKey.acceptedOf(value))
+                    && WaitKey.isLeft(value)) {
+                seen.putBack(id);
+            }
+        } else if (StepKind.BRANCH.is(step)) {
+            seen.takeFrom(value, steps::currentNameOf);
+        }
+    }
+}
