@@ -266,15 +266,35 @@ class CancellationSamplesTest {
     static final class Replacing implements Business {
         final Rule reserve =
                 on($.Matter.added, wish -> Samples.section(wish.text(), 9)).cancelOn($.Matter.added);
+
+        final Rule order = on($.Matter.started, wish -> send($.Matter.work, new Matter.Work("stock", wish.text(), 9)))
+                .cancelOn($.Matter.started);
+
+        final Rule part = on($.Matter.approved, wish -> scope(days(1), () -> Samples.section(wish.text(), 9)))
+                .cancelOn($.Matter.approved);
+
+        final Rule working = on(
+                        $.Matter.work, wanted -> new Matter.Worked(Samples.section(wanted.text(), wanted.hours())))
+                .parallel();
     }
 
     @Test
     void aRunThatIsReplacedCompensatesBeforeTheNewOneBegins() {
-        rehearse(Replacing.class)
-                .afterCrashAtEveryStep()
-                .when($.Matter.added, signal("a"))
-                .when($.Matter.added, signal("b"))
-                .then(noted("a begun", "a undone", "b begun"));
+        for (var verb : List.of($.Matter.added, $.Matter.started, $.Matter.approved)) {
+            rehearse(Replacing.class)
+                    .afterCrashAtEveryStep()
+                    .when(verb, signal("a"))
+                    .after(hours(1))
+                    .when(verb, signal("b"))
+                    .then(noted("a begun", "a undone", "b begun"));
+            rehearse(Replacing.class)
+                    .when(verb, signal("a"))
+                    .after(hours(1))
+                    .when(verb, signal("b"))
+                    .after(hours(1))
+                    .inManyOrders(20)
+                    .then(noted("a begun", "a undone", "b begun"));
+        }
     }
 
     static final class Cases implements Business {

@@ -94,8 +94,7 @@ class LongWorkSamplesTest {
                 .cancelOn($.Matter.added)
                 .cancelOn($.Matter.cancelled);
 
-        final Rule again =
-                on($.Matter.resumed, Reminders::remind).cancelOn($.Matter.added).cancelOn($.Matter.cancelled);
+        final Rule again = on($.Matter.resumed, Reminders::remind);
 
         private static void remind(Matter.State state) {
             var due = Schedule.of(state.text(), "Europe/Berlin").after(now());

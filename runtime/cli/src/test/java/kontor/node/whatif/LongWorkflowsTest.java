@@ -37,6 +37,7 @@ class LongWorkflowsTest {
                         @Verb public record Dropped(String id) {}
                         @Verb public record Broken(String id) {}
                         @Verb public record Asked(String id) {}
+                        @Verb public record Looked(String id) {}
                         @Verb public record Held(String id) {}
                         @Verb public record Copied(String id) {}
                     }""")
@@ -65,6 +66,10 @@ class LongWorkflowsTest {
                             undo(() -> after(it.id(), "released by " + db.get($.Buyer, "clerk").id()));
                             sleep(days(9));
                         }))).retry(Retry.never());
+                        final Rule look = on($.Cart.looked, it -> scope(days(1), () -> {
+                            after(it.id(), "looking");
+                            after(it.id(), "found " + db.get($.Buyer, "clerk").id());
+                        })).retry(Retry.never());
                         final Rule broken = on($.Cart.broken, it -> db.get($.Buyer, "nobody")).retry(Retry.never());
                         final Rule escalate = onFailure(failed -> after(failed.subject(), failed.rule() + " " + failed.code()));
                         final Rule yearly = every("0 0 1 1 *", () -> after("years", now().toString()));
@@ -240,6 +245,18 @@ class LongWorkflowsTest {
 
         operator.awaitState(run, "completed");
         awaitLines("a", "holding", "Kiosk.hold KON-5181", "released by clerk", "held false");
+    }
+
+    @Test
+    void aRetryContinuesAScopeAtItsFailedStepAlthoughAnotherRuleHasAnUndo() {
+        var run = send("looked", "a");
+        awaitLines("a", "looking", "Kiosk.look KON-2530");
+        operator.write("POST", "/db/Buyer", "{'id':'clerk'}");
+
+        operator.write("POST", "/runs/" + run + "/retry", "");
+
+        operator.awaitState(run, "completed");
+        awaitLines("a", "looking", "Kiosk.look KON-2530", "found clerk");
     }
 
     @Test

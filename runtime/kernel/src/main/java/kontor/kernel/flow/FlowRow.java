@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.time.Instant;
+import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,7 @@ public sealed interface FlowRow
      * @param number rises with each such run of the shard
      * @param failedAt when it has failed; null while it is open
      * @param cancelledAt when a message has cancelled it; null if none has
+     * @param inherited the further types that would have cancelled the run which it continues
      */
     @ApiStatus.Internal
     record Cancellable(
@@ -74,11 +76,17 @@ public sealed interface FlowRow
             Instant failedAt,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            Instant cancelledAt)
+            Instant cancelledAt,
+
+            List<String> inherited)
             implements FlowRow {
         @Override
         public String name() {
             return "cancellable " + run;
+        }
+
+        public Cancellable at(@Nullable Instant failure, @Nullable Instant cancellation) {
+            return new Cancellable(run, rule, subject, number, failure, cancellation, inherited);
         }
     }
 

@@ -27,6 +27,8 @@ final class PossibleCalls {
         this.uses = graph.uses();
         var all = classes.stream()
                 .flatMap(type -> type.methods().stream().map(method -> MethodKey.of(type, method)))
+                // The compiler's method names every serializable lambda, and nothing calls it.
+                .filter(key -> !key.name().equals("$deserializeLambda$"))
                 .toList();
         var bodies = new HashSet<MethodKey>();
         var claimed = new HashSet<MethodKey>();

@@ -34,6 +34,13 @@ public final class Cancellations {
         return new OperationRecord(Operation.UNDO, BY_MESSAGE + message.type(), now);
     }
 
+    /** Whether a message has cancelled a run, which may compensate by now. */
+    public static boolean isByMessage(RunRecord run) {
+        return !run.operations().isEmpty()
+                && run.operations().getLast().by() instanceof String by
+                && by.startsWith(BY_MESSAGE);
+    }
+
     /** Returns the name under which a run stops the body of a scope. */
     public static String ofScope(String stopper) {
         return stopper + BY_SCOPE;

@@ -541,7 +541,7 @@ public final class ShardMachine {
         }
         ticks.loaded(active, Moment.of(now), out);
         events.loaded(run, active);
-        dispatcher.release(run, out);
+        dispatcher.reviewReservation(run, out);
         runs.readAgain(run, out);
         endRead(run);
     }
@@ -562,7 +562,7 @@ public final class ShardMachine {
             jointUndo.loaded(run, null, Moment.of(now), out);
             waiters.ended(run, out);
             events.loaded(run, null);
-            dispatcher.release(run, out);
+            dispatcher.reviewReservation(run, out);
             if (runs.isQueued(run)) {
                 dispatcher.forget(run, out);
             }

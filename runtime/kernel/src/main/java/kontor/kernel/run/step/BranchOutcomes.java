@@ -190,8 +190,12 @@ final class BranchOutcomes {
         var error = failed.get().error();
         return new KontorException(
                 Code.BRANCHES_FAILED,
-                failures.size() + " of " + call.items().size() + " branches of " + call.title()
-                        + " did not complete; item " + failed.get().item() + " has ended with " + error.code() + " ("
+                (plan.others() == BranchPlan.Others.STOPPED_WITH_COMMANDS
+                                ? "the body of " + call.title()
+                                : failures.size() + " of " + call.items().size() + " branches of " + call.title()
+                                        + " did not complete; item "
+                                        + failed.get().item())
+                        + " has ended with " + error.code() + " ("
                         + Excerpts.brief(error.detail()) + ") in run "
                         + failed.get().run()
                         + (mayRecover()

@@ -152,6 +152,11 @@ public final class LoadedRun {
                         || lastKind == StepKind.FIRST);
     }
 
+    /** Whether it waits for the compensations of its branches or rows. */
+    public boolean waitsForCompensations() {
+        return run.state() == RunState.WAITING && lastKind == StepKind.BRANCHES_UNDONE;
+    }
+
     /** Whether the body of a batch was given this message. */
     public boolean hasHandled(String message) {
         return handled.contains(message);

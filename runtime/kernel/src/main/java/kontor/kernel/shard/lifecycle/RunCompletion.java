@@ -376,7 +376,7 @@ public final class RunCompletion {
 
     /** Notes that an operator retries a run which had ended. */
     void reopened(RunRecord run, Out out) {
-        cancellable.opened(run, out);
+        cancellable.opened(run, run.id(), out);
     }
 
     void endCancelled(LoadedRun loaded, Moment now, Out out) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.flow.FlowRow.Cancellable;
 import kontor.kernel.flow.GateSignal;
@@ -23,6 +24,7 @@ import kontor.kernel.shard.core.Outbox;
 import kontor.kernel.shard.core.PendingReads;
 import kontor.kernel.shard.core.ShardContext;
 import kontor.kernel.shard.scheduling.TurnOrder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The runs of the rules that have {@code cancelOn}, by subject. The message that cancels them comes to the same shard, so they are cancelled in the record
@@ -110,11 +112,19 @@ public final class CancellableRuns {
         out.event(new ShardEvent.FlowMoved(row.name(), null));
     }
 
-    /** Notes a run that has been accepted or retried. */
-    public void opened(RunRecord run, Out out) {
-        if (run.row() == null && !typesOf(run.rule()).isEmpty()) {
-            save(new Cancellable(run.id(), run.rule(), run.subject(), lastNumber + 1, null, null), out);
+    /** Notes a run that has been accepted or retried. It also gets the cancellations of the run that it continues, or of its own last attempt. */
+    public void opened(RunRecord run, String predecessor, Out out) {
+        var own = typesOf(run.rule());
+        var inherited = find(run.subject(), predecessor) instanceof Cancellable row
+                ? typesOf(row).stream().filter(type -> !own.contains(type)).toList()
+                : List.<String>of();
+        if (run.row() == null && !(own.isEmpty() && inherited.isEmpty())) {
+            save(new Cancellable(run.id(), run.rule(), run.subject(), lastNumber + 1, null, null, inherited), out);
         }
+    }
+
+    private @Nullable Cancellable find(String subject, String run) {
+        return bySubject.getOrDefault(subject, Map.of()).get(run);
     }
 
     private List<String> typesOf(String rule) {
@@ -123,10 +133,18 @@ public final class CancellableRuns {
                 : List.of();
     }
 
+    private List<String> typesOf(Cancellable row) {
+        return Stream.concat(
+                        typesOf(row.rule()).stream(),
+                        row.inherited().stream().map(context.model().lexicon()::currentName))
+                .distinct()
+                .toList();
+    }
+
     public void ended(RunRecord run, Out out) {
-        if (bySubject.getOrDefault(run.subject(), Map.of()).get(run.id()) instanceof Cancellable row) {
+        if (find(run.subject(), run.id()) instanceof Cancellable row) {
             if (run.state() == RunState.FAILED) {
-                save(new Cancellable(row.run(), row.rule(), row.subject(), row.number(), run.endedAt(), null), out);
+                save(row.at(run.endedAt(), null), out);
             } else {
                 delete(row, out);
             }
@@ -140,12 +158,12 @@ public final class CancellableRuns {
         }
         var type = context.model().lexicon().currentName(message.type());
         var cancelled = bySubject.getOrDefault(message.subject(), Map.of()).values().stream()
-                .filter(row -> row.cancelledAt() == null && typesOf(row.rule()).contains(type))
+                .filter(row -> row.cancelledAt() == null && typesOf(row).contains(type))
                 .sorted(Comparator.comparingLong(Cancellable::number).reversed())
                 .toList();
         for (var row : cancelled) {
             if (row.failedAt() == null) {
-                save(new Cancellable(row.run(), row.rule(), row.subject(), row.number(), null, now), out);
+                save(row.at(null, now), out);
                 order.reserve(row.run(), row.rule(), row.subject(), now);
             } else {
                 delete(row, out);

@@ -183,11 +183,14 @@ public final class Inbox {
         }
         for (var run : started.runs()) {
             var error = started.errors().get(run.id());
-            cancellable.opened(run, out);
+            boolean inherits = !inherited.isEmpty()
+                    && context.model().rule(run.rule()) instanceof RuleModel rule
+                    && rule.listens() instanceof RuleModel.Listens.To;
+            cancellable.opened(
+                    run,
+                    inherits && message.cause() instanceof Cause cause && cause.run() != null ? cause.run() : run.id(),
+                    out);
             if (error == null) {
-                boolean inherits = !inherited.isEmpty()
-                        && context.model().rule(run.rule()) instanceof RuleModel rule
-                        && rule.listens() instanceof RuleModel.Listens.To;
                 runs.begin(run, message, inherits ? inherited : List.of(), now, out);
             } else if (run.rule().equals(Undelivered.RULE)) {
                 var failed = run.ended(context.after(Transition.FAIL, run).state(), run.startedAt(), error, null);

@@ -9,6 +9,7 @@ import kontor.kernel.flow.Hold.Reason;
 import kontor.kernel.flow.Pass;
 import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.Handover;
 import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.RunPhase;
@@ -129,7 +130,7 @@ public final class Dispatcher {
         reads.changed(run.id());
         var rule = context.model().ruleOf(run);
         if (turns.find(run.id()) instanceof Place reserved) {
-            reserved.isReserved = false;
+            reserved.reservedUntil = null;
         }
         boolean sharesTurns = order.sharesTurns(run);
         var known = sharesTurns ? order.placeOf(run, loaded.message.cause()) : turns.find(run.id());
@@ -332,10 +333,17 @@ public final class Dispatcher {
         }
     }
 
-    /** Ends the reservation of a cancelled run that has been read, and has to wait before it can compensate. */
-    public void release(String run, Out out) {
-        if (turns.find(run) instanceof Place place && place.isReserved && !reads.isBeingRead(run)) {
-            forget(run, out);
+    /** Keeps the reservation of a cancelled run that has to wait, for as long as any run keeps its turn for a command. The run is read again then. */
+    public void reviewReservation(String run, Out out) {
+        if (turns.find(run) instanceof Place place
+                && place.reservedUntil instanceof Instant until
+                && !reads.isBeingRead(run)) {
+            if (until.isAfter(context.now())) {
+                lend(place, true, out);
+                out.effect(new Effect.Timer(new Due(until, run, null)));
+            } else {
+                forget(run, out);
+            }
         }
     }
 

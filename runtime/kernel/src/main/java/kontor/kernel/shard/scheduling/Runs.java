@@ -239,6 +239,9 @@ public final class Runs {
             keep(place.run);
             order.keepForBranches(place, out);
             dispatcher.lend(place, true, out);
+        } else if (order.reserveAgain(loaded)) {
+            keep(loaded.run.id());
+            dispatcher.reviewReservation(loaded.run.id(), out);
         } else {
             dispatcher.forget(loaded.run.id(), out);
         }
@@ -296,7 +299,7 @@ public final class Runs {
     public void compensate(LoadedRun loaded, Refused error, Instant now, Out out) {
         var id = loaded.run.id();
         var lacksTurnSince = !(turns.find(id) instanceof Place place)
-                        || (place.isReserved && !place.hasTurn())
+                        || (place.reservedUntil != null && !place.hasTurn())
                         || loaded.run.lacksTurn()
                 ? now
                 : null;

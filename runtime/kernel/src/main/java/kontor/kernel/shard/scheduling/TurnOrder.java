@@ -9,11 +9,14 @@ import kontor.kernel.flow.TurnRow;
 import kontor.kernel.message.Cause;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.VerbModel;
+import kontor.kernel.run.Cancellations;
+import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.Out;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot.ListedRun;
+import kontor.kernel.shard.core.LoadedRun;
 import kontor.kernel.shard.core.ShardContext;
 import kontor.kernel.shard.gates.PassTable;
 import kontor.kernel.shard.gates.Passes;
@@ -140,17 +143,34 @@ public final class TurnOrder {
     }
 
     /** Gives a run that a message has cancelled the place of that message, so that later runs do not pass its compensation while it is being read. */
-    public void reserve(String run, String rule, String subject, Instant now) {
-        if (turns.find(run) == null
-                && !table.has(run)
-                && context.model().rule(rule) instanceof RuleModel known
-                && !known.flow().openRuns().cancelledBy().isEmpty()
+    public void reserve(String run, String rule, String subject, Instant cancelledAt) {
+        if (turns.find(run) == null && mayReserve(run, rule)) {
+            join(run, rule, subject, cancelledAt, Claim.PLAIN, null).reservedUntil =
+                    context.now().plus(RunHost.PATIENCE);
+        }
+    }
+
+    /** Lets such a run keep its place as it begins to wait for its command or branches. Returns false for any other run. */
+    boolean reserveAgain(LoadedRun loaded) {
+        var run = loaded.run;
+        if (!run.state().ended()
+                && Cancellations.isByMessage(run)
+                && (loaded.waitsForOtherRuns() || loaded.waitsForCompensations())
+                && mayReserve(run.id(), run.rule())
+                && turns.find(run.id()) instanceof Place place) {
+            place.reservedUntil = context.now().plus(RunHost.PATIENCE);
+            return true;
+        }
+        return false;
+    }
+
+    // The turns of the other rules are gates.
+    private boolean mayReserve(String run, String rule) {
+        return context.model().rule(rule) instanceof RuleModel known
                 && !known.options().parallel()
                 && !known.flow().exclusive()
                 && known.flow().collect() == null
-                && (known.sharesTurns() || known.flow().limits().isEmpty())) {
-            join(run, rule, subject, now, Claim.PLAIN, null).isReserved = true;
-        }
+                && (known.sharesTurns() || (known.flow().limits().isEmpty() && !table.has(run)));
     }
 
     /** Whether a run keeps its shared turn while it waits at a gate. Behind an exclusive run, that could last for months. */

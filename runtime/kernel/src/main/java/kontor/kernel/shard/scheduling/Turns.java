@@ -113,8 +113,9 @@ public final class Turns {
         /** Whether an operator has retried it during a pause. */
         boolean isRetry;
 
-        /** Whether it only holds the place of a cancelled run until that has been read. */
-        boolean isReserved;
+        /** Until when it is held for a cancelled run that is being read, or waits for its command or branches to compensate; otherwise null. */
+        @Nullable
+        Instant reservedUntil;
         /** Whether it keeps its turn while its branches are at work. */
         boolean waitsForBranches;
 
