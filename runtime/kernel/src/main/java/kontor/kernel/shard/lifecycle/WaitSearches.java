@@ -64,6 +64,16 @@ public final class WaitSearches {
             }
         }
 
+        /** The messages of one request have the same stamp. A search finds the first of them, while any may have been matched. */
+        void found(Matched first, Instant now) {
+            if (!late.contains(first.message().identity())) {
+                firstByStep.computeIfPresent(
+                        WaitKey.of(first.step()).step(),
+                        (_, held) -> EARLIEST.compare(first, held) == 0 ? first : held);
+            }
+            offer(first, now);
+        }
+
         List<ShardCommand> releaseReadsAfter(Stream<? extends ShardCommand> first) {
             var commands = Stream.<ShardCommand>concat(first, reads.stream()).toList();
             reads.clear();
@@ -167,7 +177,7 @@ public final class WaitSearches {
     /** Takes the result of a search, and returns the commands that the shard must handle next, in order. */
     public List<ShardCommand> ended(Waiting wait, Optional<Message> found, Instant now) {
         var search = byRun.computeIfAbsent(wait.run(), _ -> new Search());
-        found.ifPresent(message -> search.offer(new Matched(wait.run(), wait.step(), message), now));
+        found.ifPresent(message -> search.found(new Matched(wait.run(), wait.step(), message), now));
         search.open.remove(wait.step());
         if (!search.open.isEmpty()) {
             return List.of();

@@ -66,7 +66,7 @@ class DrawnProgramsOnANodeTest {
         }
     }
 
-    static void send(TestNode node, Event<?> verb, Object payload) throws Exception {
+    private static void send(TestNode node, Event<?> verb, Object payload) throws Exception {
         var body = Json.text(Json.object().put("type", verb.name()).set("data", Json.of(payload)));
         var request = HttpRequest.newBuilder(URI.create(node.url() + "/events"))
                 .header("Content-Type", "application/json")

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import kontor.kernel.model.Json;
 import kontor.node.TestNode;
 import kontor.node.change.Operator;
 import kontor.node.language.words.$;
@@ -141,25 +142,25 @@ class TrapsTest {
             this.id = id;
         }
 
-        private <P> Both send(Event<P> verb, P payload) throws Exception {
+        private <P> Both send(Event<P> verb, P payload) {
             rehearsal.when(verb, payload);
-            DrawnProgramsOnANodeTest.send(NODE, verb, payload);
+            new Operator(NODE.url()).send(verb.name(), Json.text(Json.of(payload)));
             return this;
         }
 
-        Both begin() throws Exception {
+        Both begin() {
             return send($.Recital.begun, new Recital.Begun(id, 0, false, true));
         }
 
-        Both cue(int number) throws Exception {
+        Both cue(int number) {
             return send($.Recital.cued, new Recital.Cue(id, number));
         }
 
-        Both prompt(int number) throws Exception {
+        Both prompt(int number) {
             return send($.Recital.prompted, new Recital.Cue(id, number));
         }
 
-        Both halt() throws Exception {
+        Both halt() {
             return send($.Recital.halted, new Recital.Halted(id));
         }
 
@@ -176,22 +177,22 @@ class TrapsTest {
     }
 
     @Test
-    void workThatRefusesEndsItsScope() throws Exception {
+    void workThatRefusesEndsItsScope() {
         new Both("refusal").begin().notes("sold out");
     }
 
     @Test
-    void aRejectionKeepsItsReason() throws Exception {
+    void aRejectionKeepsItsReason() {
         new Both("reason").begin().prompt(7).cue(1).notes("rejected 7");
     }
 
     @Test
-    void aContinuationGetsTheUnreadEventsAndThoseInBetween() throws Exception {
+    void aContinuationGetsTheUnreadEventsAndThoseInBetween() {
         new Both("handover").begin().cue(1).cue(2).halt().cue(3).notes("read 1", "read 2", "read 3");
     }
 
     @Test
-    void onePaymentPaysOneOfTwoOrders() throws Exception {
+    void onePaymentPaysOneOfTwoOrders() {
         new Both("orders")
                 .cue(1)
                 .cue(2)
@@ -204,17 +205,17 @@ class TrapsTest {
     }
 
     @Test
-    void aShutdownDoesNotOvertakeASlowStart() throws Exception {
+    void aShutdownDoesNotOvertakeASlowStart() {
         new Both("machine").cue(1).halt().notes("up", "down");
     }
 
     @Test
-    void aLateBidDoesNotCountAlthoughTheWaitBeginsAfterIt() throws Exception {
+    void aLateBidDoesNotCountAlthoughTheWaitBeginsAfterIt() {
         new Both("auction").begin().notes("closed").cue(1).halt().notes("closed", "unsold");
     }
 
     @Test
-    void aCancellationStopsTheCommandBeforeItShips() throws Exception {
+    void aCancellationStopsTheCommandBeforeItShips() {
         new Both("shipment").begin().notes("packed").halt().notes("packed", "unpacked", "released");
     }
 }
