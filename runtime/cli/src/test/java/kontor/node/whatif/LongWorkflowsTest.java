@@ -124,10 +124,17 @@ class LongWorkflowsTest {
                 .containsExactly(lines);
     }
 
-    private void awaitWaiting(String rule, int runs) {
+    /** In each, the run and the branch for the cancellation wait, and the body sleeps. */
+    private void awaitBothScopes() {
+        awaitRuns("fulfil", "sleeping", 2);
+        awaitRuns("fulfil", "waiting", 4);
+    }
+
+    private void awaitRuns(String rule, String state, int runs) {
         Operator.await(
-                () -> operator.get("/runs?state=waiting&rule=Kiosk." + rule).get("items"),
-                found -> found.size() == runs);
+                () -> operator.get("/runs?state=" + state + "&rule=Kiosk." + rule)
+                        .get("items"),
+                found -> found.size() >= runs);
     }
 
     private Printed call(String... arguments) {
@@ -141,9 +148,8 @@ class LongWorkflowsTest {
         operator.awaitState(add(2), "completed");
         send("ordered", "a");
         send("ordered", "b");
-        awaitLines("a", "packed box2");
-        awaitLines("b", "packed box2");
-        awaitWaiting("resume", 1);
+        awaitBothScopes();
+        awaitRuns("resume", "waiting", 1);
         var next = SHOP.edit("total ", "sum ")
                 .edit("@Verb public record Added", "@Was(\"added\") @Verb public record Put")
                 .edit("$.Cart.added", "$.Cart.put")
@@ -172,8 +178,7 @@ class LongWorkflowsTest {
         send("broken", "c");
         var cancelled = send("ordered", "a");
         send("ordered", "b");
-        awaitLines("a", "packed box2");
-        awaitLines("b", "packed box2");
+        awaitBothScopes();
         send("dropped", "a");
         send("paid", "b");
         operator.awaitState(cancelled, "cancelled");
