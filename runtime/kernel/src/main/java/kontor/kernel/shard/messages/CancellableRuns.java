@@ -90,8 +90,11 @@ public final class CancellableRuns {
     }
 
     private void place(Cancellable row) {
-        order.reserve(row.run(), row.rule(), row.subject(), Objects.requireNonNull(row.cancelledAt()));
-        reads.answered(row.run());
+        // Its own recovery may have ended it.
+        if (find(row.subject(), row.run()) != null) {
+            order.reserve(row.run(), row.rule(), row.subject(), Objects.requireNonNull(row.cancelledAt()));
+            reads.answered(row.run());
+        }
     }
 
     // --- runs

@@ -17,7 +17,9 @@ class PlantedMeaningBugsTest {
     enum Bug {
         THE_EVENT_OF_A_BRANCH_COUNTS_AGAIN(KERNEL + "step/BranchSteps", "steps.seen().addTo(result);", ""),
         TIME_STANDS_STILL_DURING_A_COMMAND(
-                KERNEL + "replay/RunTime", "ticket.run().release().guarantees().movesTimeAfterWaits()", "false"),
+                KERNEL + "replay/RunTime",
+                "hasWaited = ticket.run().release().guarantees().movesTimeAfterWaits();",
+                ""),
         THE_PARENT_OVERTAKES_A_STOPPED_BRANCH(
                 KERNEL + "step/BranchSteps", "steps.has(Guarantee.AWAIT_STOPPED_BRANCHES)", "false"),
         A_LATER_EVENT_WINS(KERNEL + "WaitSteps", "steps.has(Guarantee.EARLIEST_EVENT_WINS)", "false"),
