@@ -19,7 +19,7 @@ class PlantedMeaningBugsTest {
         TIME_STANDS_STILL_DURING_A_COMMAND(
                 KERNEL + "replay/RunTime",
                 "hasWaited = ticket.run().release().guarantees().movesTimeAfterWaits();",
-                ""),
+                "hasWaited = false;"),
         THE_PARENT_OVERTAKES_A_STOPPED_BRANCH(
                 KERNEL + "step/BranchSteps", "steps.has(Guarantee.AWAIT_STOPPED_BRANCHES)", "false"),
         A_LATER_EVENT_WINS(KERNEL + "WaitSteps", "steps.has(Guarantee.EARLIEST_EVENT_WINS)", "false"),
