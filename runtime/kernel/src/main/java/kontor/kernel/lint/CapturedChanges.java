@@ -21,7 +21,6 @@ import kontor.sdk.spi.Code;
  * works on a copy, so the rule loses the change.
  */
 final class CapturedChanges {
-    private static final Set<String> BRANCHING = Set.of("all", "first", "each", "together", "scope");
     private static final Pattern CONTAINER = Pattern.compile(
             "java/lang/(StringBuilder|StringBuffer|Appendable)|java/util/(concurrent/)?(atomic/\\w+|\\w*(Collection|List|Set|Map|Queue|Deque|Iterator)"
                     + "|Vector|Stack|Hashtable|Properties|StringJoiner|Collections|Arrays|Map\\$Entry)");
@@ -149,7 +148,7 @@ final class CapturedChanges {
                     note(arguments.get(number), change);
                 }
             });
-            if (callee.owner().startsWith("kontor/sdk/") && BRANCHING.contains(callee.name())) {
+            if (callee.owner().startsWith("kontor/sdk/") && SdkCalls.BRANCHING.contains(callee.name())) {
                 for (var argument : arguments) {
                     if (argument instanceof Lambda(var ofBranch)) {
                         found.addAll(ofBranch);

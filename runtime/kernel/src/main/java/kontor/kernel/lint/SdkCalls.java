@@ -31,7 +31,7 @@ final class SdkCalls {
             "kontor/sdk/AiAgent.ask");
 
     private static final Set<String> TIMES = Set.of("now", "in", "ago");
-    private static final Set<String> BRANCHING = Set.of("all", "first", "each", "together", "scope");
+    static final Set<String> BRANCHING = Set.of("all", "first", "each", "together", "scope");
 
     private SdkCalls() {}
 

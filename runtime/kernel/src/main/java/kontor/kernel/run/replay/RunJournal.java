@@ -139,7 +139,7 @@ public final class RunJournal {
                 lastDiscardedCall = step.index();
             }
         }
-        beginAt(recorded.get(0) instanceof StepRecord first && StepKind.INHERITED.is(first) ? 1 : 0);
+        beginAt(inherited() == null ? 0 : 1);
     }
 
     // A test has no release, and replays the run of a node in order to learn whether it would move.
@@ -810,6 +810,11 @@ public final class RunJournal {
                 received.remove(message);
             }
         };
+    }
+
+    /** Returns the step that the run has got from a predecessor; null if it has none. */
+    public @Nullable StepRecord inherited() {
+        return recorded.get(0) instanceof StepRecord first && StepKind.INHERITED.is(first) ? first : null;
     }
 
     /** Gives the current step another outcome, on which the run has not acted yet. */

@@ -104,7 +104,7 @@ public final class Steps {
         this.decidedBy = message().cause() instanceof Cause cause ? cause.decidedBy() : null;
         this.callerFiles =
                 new CallerFiles(levels.message(), () -> host.provisions().files());
-        if (journal.recordedAt(0) instanceof StepRecord first && StepKind.INHERITED.is(first)) {
+        if (journal.inherited() instanceof StepRecord first) {
             seen.inherit(Handover.in(first), type -> nameIn(code, type));
         }
         seen.take(message().id(), message().type(), message().accepted());

@@ -28,7 +28,6 @@ import kontor.kernel.run.FailureReports;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.Outgoing;
 import kontor.kernel.run.StepKind;
-import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.replay.Steps;
 import kontor.sdk.KontorException;
@@ -89,8 +88,7 @@ public final class MessageSteps {
                     "is not allowed in a branch, a scope, a row, an undo, a batch or the rule of a command; call it in the rule's own body, or use send(...)");
         }
         var data = checked(verb, payload);
-        boolean hasWorked = journal.next()
-                > (journal.recordedAt(0) instanceof StepRecord first && StepKind.INHERITED.is(first) ? 1 : 0);
+        boolean hasWorked = journal.next() > (journal.inherited() == null ? 0 : 1);
         var _ = steps.send(StepKind.CONTINUE, verb.name(), data, step -> {
             // Like a loop within one run, a chain of continuations may go on for as long as each does some work.
             var message = message(
