@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.sdk.Business;
+import kontor.sdk.KontorException;
 import kontor.sdk.Question;
 import kontor.sdk.Refusal;
 import kontor.sdk.Retry;
@@ -261,6 +262,41 @@ class CancellationSamplesTest {
                 .after(days(1))
                 .then(noted(Stream.concat(texts.stream(), Stream.of("30", "last kept"))
                         .toArray(String[]::new)));
+    }
+
+    static final class Throwing implements Business {
+        final Rule listen = on($.Matter.opened, matter -> {
+                    for (int round = 0; round < 3; round++) {
+                        try {
+                            scope(days(1), () -> handleTwo(matter.id()));
+                        } catch (KontorException _) {
+                            note("caught");
+                        }
+                    }
+                })
+                .retry(Retry.never());
+
+        private static void handleTwo(String id) {
+            note(next($.Matter.added, about(id)).text());
+            var second = next($.Matter.added, about(id)).text();
+            if (second.equals("refused")) {
+                throw refuse(second);
+            } else if (second.equals("failed")) {
+                throw new IllegalStateException(second);
+            }
+            note(second);
+        }
+    }
+
+    @Test
+    void theEventsOfABodyThatHasThrownAreUsedUp() {
+        open(Throwing.class, "")
+                .whenAll(
+                        $.Matter.added,
+                        Stream.of("a", "failed", "b", "refused", "c", "d")
+                                .map(Samples::signal)
+                                .toList())
+                .then(noted("a", "caught", "b", "caught", "c", "d"));
     }
 
     static final class Replacing implements Business {

@@ -10,6 +10,7 @@ import static kontor.sdk.Do.seconds;
 import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.sleep;
 import static kontor.sdk.Do.step;
+import static kontor.sdk.Do.where;
 
 import java.time.Duration;
 import java.util.List;
@@ -112,10 +113,16 @@ final class Mailboxes {
 
     private static void count(Hit hit) {
         var id = "plain" + hit.number() % 2;
-        switch ((int) (hit.number() % 3)) {
+        switch ((int) (hit.number() % 5)) {
             case 0 -> db.update($.Slot, id, $.Slot.number.to(db.get($.Slot, id).number() + 1));
             case 1 ->
                 db.upsert($.Slot, new Slot(id, db.find($.Slot, id).orElseThrow().number() + 1));
+            case 2 ->
+                db.update(
+                        $.Slot,
+                        id,
+                        $.Slot.number.to(
+                                db.sum($.Slot.number, where($.Slot.id.is(id))).longValue() + 1));
             default -> {
                 long before = db.get($.Slot, id).number();
                 db.atomically(tx -> tx.update($.Slot, id, $.Slot.number.to(before + 1)));

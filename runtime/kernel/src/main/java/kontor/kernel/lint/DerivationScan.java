@@ -11,6 +11,7 @@ import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.ConvertInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.IncrementInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
@@ -32,7 +33,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +50,7 @@ import kontor.kernel.lint.Origins.FieldWord;
 import kontor.kernel.lint.Origins.Lambda;
 import kontor.kernel.lint.Origins.NounWord;
 import kontor.kernel.lint.Origins.Origin;
+import kontor.kernel.lint.Origins.Variable;
 import kontor.kernel.model.DerivedFields;
 import kontor.sdk.words.Field;
 import org.jspecify.annotations.Nullable;
@@ -64,11 +65,15 @@ final class DerivationScan {
 
     private static final Pattern FILLING = Pattern.compile("(add|put|set|offer|compute)\\w*|push|merge");
 
+    /** The methods of collections and streams that combine their elements. */
+    private static final Set<String> COMBINING =
+            Set.of("size", "count", "sum", "average", "min", "max", "reduce", "summaryStatistics", "collect", "merge");
+
     private static final Set<Origin> MESSAGE = Set.of(new Data(null, null, Age.EARLIER));
 
     private final Map<MethodKey, Method> methods = new HashMap<>();
     private final Wires wires;
-    private final DerivedFields found = new DerivedFields(new HashSet<>(), new HashSet<>());
+    private final Derivations derivations = new Derivations();
     private final SequencedMap<MethodKey, Walk> entered = new LinkedHashMap<>();
     private final Map<Container, Set<Origin>> contents = new HashMap<>();
     private int calls;
@@ -81,8 +86,8 @@ final class DerivationScan {
     /** Takes the rule's own method first. */
     static DerivedFields of(List<Method> methods, Wires wires) {
         var scan = new DerivationScan(methods, wires);
-        methods.stream().limit(1).forEach(rule -> scan.follow(rule, List.of(), MESSAGE));
-        return scan.found;
+        methods.stream().limit(1).forEach(rule -> scan.passed(List.of(scan.follow(rule, List.of(), MESSAGE))));
+        return scan.derivations.found();
     }
 
     /** Returns the result of a method, given its first arguments and one value for all further ones. */
@@ -99,7 +104,7 @@ final class DerivationScan {
         entered.put(method.key(), walk);
         method.model().code().ifPresent(walk::run);
         entered.remove(method.key());
-        return Origins.union(walk.results);
+        return Origins.withoutVariables(Origins.union(walk.results));
     }
 
     private static List<Integer> sizesOf(MethodTypeDesc type, boolean hasReceiver) {
@@ -142,9 +147,8 @@ final class DerivationScan {
         if (call.descriptor().endsWith("/words/Change;")) {
             // The answer to such a write has the changes of others too.
             in(arguments, FieldWord.class)
-                    .forEach(word -> replaceAll(data -> holds(data, word.noun(), word.field())
-                            ? new Data(data.noun(), data.field(), Age.EARLIER)
-                            : data));
+                    .forEach(word ->
+                            replaceAll(data -> data.holds(word.noun(), word.field()) ? data.at(Age.EARLIER) : data));
             return Set.of();
         }
         if (SdkCalls.branches(call)) {
@@ -156,10 +160,17 @@ final class DerivationScan {
                                     .map(value -> Origins.map(value, superseding(noun)))
                                     .toList(),
                             read(noun));
-            return Origins.map(results, data -> new Data(data.noun(), data.field(), Age.EARLIER));
+            return Origins.map(
+                    results,
+                    data -> new Data(data.noun(), data.isTotal() ? Data.TOTAL_OF_BRANCH : data.field(), Age.EARLIER));
         }
         if (SdkCalls.waits(call)) {
             return Origins.union(List.of(lambdas(aged(arguments), MESSAGE), MESSAGE));
+        }
+        if (SdkCalls.sendsVerb(call)) {
+            passed(arguments);
+            aged(arguments);
+            return SdkCalls.waitsForRuns(call) ? MESSAGE : Set.of();
         }
         if (SdkCalls.callsOutside(call) || SdkCalls.sends(call)) {
             return lambdas(aged(arguments), Set.of());
@@ -173,6 +184,9 @@ final class DerivationScan {
             return follow(own, arguments, further);
         }
         var result = Origins.union(List.of(all, lambdas(arguments, all)));
+        if (call.owner().startsWith("java/util/") && COMBINING.contains(call.name())) {
+            result = withTotals(result, result);
+        }
         if (FILLING.matcher(call.name()).matches() && !arguments.isEmpty()) {
             fill(arguments.getFirst(), result);
         }
@@ -181,8 +195,18 @@ final class DerivationScan {
 
     /** A part of a message is no stored entity. */
     private static Set<Origin> withoutMessages(Set<Origin> value) {
-        return value.stream()
-                .filter(origin -> origin instanceof Data data && data.noun() != null)
+        return in(List.of(value), Data.class)
+                .map(data -> data.noun() == null ? Data.PART_OF_MESSAGE : data)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns a value that also is a total of the entities among some rows. */
+    private Set<Origin> withTotals(Set<Origin> value, Set<Origin> rows) {
+        return Stream.concat(
+                        value.stream(),
+                        in(List.of(dataIn(List.of(rows))), Data.class)
+                                .filter(data -> data.noun() != null && !data.isTotal())
+                                .map(data -> new Data(data.noun(), Data.TOTAL, data.age())))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
@@ -192,15 +216,15 @@ final class DerivationScan {
         if (noun == null || !wires.fieldsOf(noun).contains(name)) {
             return null;
         }
-        var ages = in(List.of(entity), Data.class)
-                .filter(data -> holds(data, noun, name))
-                .map(Data::age);
-        return Set.of(new Data(noun, name, ages.max(Comparator.naturalOrder()).orElse(Age.FRESH)));
-    }
-
-    private static boolean holds(Data data, String noun, String field) {
-        return (data.noun() == null || noun.equals(data.noun()))
-                && (data.field() == null || field.equals(data.field()));
+        var age = in(List.of(entity), Data.class)
+                .filter(data -> data.holds(noun, name))
+                .map(Data::age)
+                .max(Comparator.naturalOrder())
+                .orElse(entity.contains(Data.PART_OF_MESSAGE) ? Age.EARLIER : Age.FRESH);
+        return Stream.concat(
+                        Stream.of(new Data(noun, name, age)),
+                        in(List.of(entity), Data.class).filter(Data::isTotal))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Executes the lambdas among the arguments of a method whose code is unknown. */
@@ -226,7 +250,15 @@ final class DerivationScan {
             aged(arguments);
             return Set.of(new Data(noun, null, Age.FRESH));
         } else if (noun != null && SdkCalls.READS.contains(call.name())) {
-            return read(noun);
+            var rows = read(noun);
+            return call.name().equals("first") ? withTotals(rows, rows) : rows;
+        } else if (SdkCalls.AGGREGATES.contains(call.name())) {
+            return Stream.concat(
+                            Stream.ofNullable(noun),
+                            in(arguments, FieldWord.class).map(FieldWord::noun))
+                    .findFirst()
+                    .map(this::aggregate)
+                    .orElse(Set.of());
         } else if (noun != null && SdkCalls.WRITES.contains(call.name())) {
             if (call.name().equals("upsert") && !call.descriptor().contains("/Change;")) {
                 writtenWhole(noun, arguments);
@@ -245,18 +277,17 @@ final class DerivationScan {
                 .forEach(field -> written(noun, field, entity, true));
     }
 
-    // Beside a later read, an earlier value is an input like any other, and may be that of another entity.
     private void written(String noun, String field, List<Set<Origin>> value, boolean isWhole) {
-        var ages = in(List.of(dataIn(value)), Data.class)
-                .filter(data -> holds(data, noun, field) && (isWhole || data.field() != null))
-                .map(Data::age)
-                .toList();
-        if (!ages.isEmpty()) {
-            found.all().add(noun + "." + field);
-            if (ages.stream().allMatch(age -> age == Age.EARLIER)) {
-                found.fromEarlier().add(noun + "." + field);
-            }
-        }
+        derivations.written(noun, field, in(List.of(dataIn(value)), Data.class).toList(), isWhole);
+    }
+
+    private void passed(List<Set<Origin>> value) {
+        derivations.passed(in(List.of(dataIn(value)), Data.class).toList());
+    }
+
+    private Set<Origin> aggregate(String noun) {
+        replaceAll(data -> data.isTotal() ? superseding(noun).apply(data) : data);
+        return Set.of(new Data(noun, Data.TOTAL, Age.FRESH));
     }
 
     private Set<Origin> read(String noun) {
@@ -265,15 +296,12 @@ final class DerivationScan {
     }
 
     private static UnaryOperator<Data> superseding(String noun) {
-        return data -> data.age() == Age.BEFORE_EFFECT && noun.equals(data.noun())
-                ? new Data(noun, data.field(), Age.EARLIER)
-                : data;
+        return data -> data.age() == Age.BEFORE_EFFECT && noun.equals(data.noun()) ? data.at(Age.EARLIER) : data;
     }
 
     /** Notes an effect or a wait, and returns the arguments of its call as they are afterwards. */
     private List<Set<Origin>> aged(List<Set<Origin>> arguments) {
-        UnaryOperator<Data> aging =
-                data -> data.age() == Age.FRESH ? new Data(data.noun(), data.field(), Age.BEFORE_EFFECT) : data;
+        UnaryOperator<Data> aging = data -> data.age() == Age.FRESH ? data.at(Age.BEFORE_EFFECT) : data;
         replaceAll(aging);
         return arguments.stream().map(value -> Origins.map(value, aging)).toList();
     }
@@ -300,9 +328,12 @@ final class DerivationScan {
             switch (element) {
                 case LabelTarget target -> arrive(target.label());
                 case LoadInstruction load ->
-                    origins.push(origins.load(load.slot()), load.typeKind().slotSize());
+                    origins.push(
+                            Origins.union(List.of(origins.load(load.slot()), Set.of(new Variable(load.slot())))),
+                            load.typeKind().slotSize());
                 case StoreInstruction store ->
-                    origins.store(store.slot(), origins.pop(store.typeKind().slotSize()));
+                    store(store.slot(), origins.pop(store.typeKind().slotSize()));
+                case IncrementInstruction increment -> count(increment.slot(), origins.load(increment.slot()));
                 case ConstantInstruction load ->
                     origins.push(Set.of(), load.typeKind().slotSize());
                 case NewObjectInstruction creation -> {
@@ -335,6 +366,19 @@ final class DerivationScan {
                     // It leaves the stack as it is, or replaces one word.
                 }
             }
+        }
+
+        private void store(int slot, Set<Origin> value) {
+            if (value.contains(new Variable(slot))) {
+                count(slot, value);
+            } else {
+                origins.store(slot, value);
+            }
+        }
+
+        /** A variable that grows may count any of the rows that the method has. */
+        private void count(int slot, Set<Origin> value) {
+            origins.store(slot, withTotals(value, Origins.union(origins.variables())));
         }
 
         private void replace(int taken, int left) {
@@ -402,6 +446,9 @@ final class DerivationScan {
             var result = call(MethodKey.of(invoke), arguments, Set.of());
             if (invoke.name().equalsString("<init>")) {
                 origins.fillTop(result);
+            } else if (invoke.owner().asInternalName().matches("java/math/.*|java/lang/(Math|Long|Integer)")) {
+                result = Origins.union(
+                        List.of(result, in(arguments, Variable.class).collect(Collectors.toSet())));
             }
             origins.push(result, sizeOf(invoke.typeSymbol().returnType()));
         }

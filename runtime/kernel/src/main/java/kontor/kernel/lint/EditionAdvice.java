@@ -76,8 +76,7 @@ record EditionAdvice(Model model, List<RuleModel> rules, RuleFacts facts) {
                         Code.SET_AFTER_EFFECT + " rule " + rule.name() + " sets " + set.getKey() + " (" + set.getValue()
                                 + ") after it has taken that field from a message or a result. If others have changed it meanwhile, "
                                 + (rule.has(Guarantee.NO_LOST_UPDATES)
-                                        ? "the write is refused (" + Code.LOST_UPDATE
-                                                + "), or overwrites their change if a verb has carried the value"
+                                        ? "the write is refused (" + Code.LOST_UPDATE + ")"
                                         : "their change is lost")
                                 + ". Use db.modify(...), plus(...) or minus(...)",
                         null));

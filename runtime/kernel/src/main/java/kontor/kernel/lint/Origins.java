@@ -30,9 +30,32 @@ final class Origins {
      * An entity, or a value that was computed from one of its fields.
      *
      * @param noun null for a message, which may be an entity of any noun
-     * @param field null for the whole entity
+     * @param field null for the whole entity or message
      */
-    record Data(@Nullable String noun, @Nullable String field, Age age) implements Origin {}
+    record Data(@Nullable String noun, @Nullable String field, Age age) implements Origin {
+        /** The fields of values that were computed from many rows, by the run or by one of its branches. */
+        static final String TOTAL = "#total";
+
+        static final String TOTAL_OF_BRANCH = "#branch";
+
+        static final Data PART_OF_MESSAGE = new Data(null, "#part", Age.EARLIER);
+
+        boolean isTotal() {
+            return TOTAL.equals(field) || TOTAL_OF_BRANCH.equals(field);
+        }
+
+        Data at(Age other) {
+            return new Data(noun, field, other);
+        }
+
+        /** Whether it may be a field's value, or an entity that has it. */
+        boolean holds(String ofNoun, String name) {
+            return (noun == null || ofNoun.equals(noun)) && (field == null || name.equals(field));
+        }
+    }
+
+    /** The variable from which an operand was loaded. A result that is stored there again accumulates. */
+    record Variable(int slot) implements Origin {}
 
     /** An object that may be filled later, such as a list. */
     record Container(Instruction creation) implements Origin {}
@@ -59,7 +82,7 @@ final class Origins {
                         new Lambda(
                                 bodies,
                                 captured.stream().map(one -> map(one, change)).toList());
-                    case NounWord _, FieldWord _, Container _ -> origin;
+                    case NounWord _, FieldWord _, Container _, Variable _ -> origin;
                 })
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -74,7 +97,15 @@ final class Origins {
     }
 
     void store(int slot, Set<Origin> value) {
-        variables.put(slot, value);
+        variables.put(slot, withoutVariables(value));
+    }
+
+    static Set<Origin> withoutVariables(Set<Origin> value) {
+        return value.stream().filter(origin -> !(origin instanceof Variable)).collect(Collectors.toUnmodifiableSet());
+    }
+
+    Collection<Set<Origin>> variables() {
+        return variables.values();
     }
 
     void push(Set<Origin> value, int words) {

@@ -11,6 +11,8 @@ final class SdkCalls {
     /** The methods of {@code db} that return entities, and those that change them. */
     static final Set<String> READS = Set.of("get", "find", "versioned", "list", "first", "search");
 
+    static final Set<String> AGGREGATES = Set.of("count", "sum", "min", "max", "countBy", "sumBy");
+
     static final Set<String> WRITES =
             Set.of("create", "tryCreate", "update", "tryUpdate", "upsert", "modify", "delete", "forget");
 
@@ -54,6 +56,12 @@ final class SdkCalls {
 
     static boolean sends(MethodKey call) {
         return call.name().equals("send") && call.owner().startsWith("kontor/sdk/");
+    }
+
+    /** Whether it sends a message of the vocabulary to other rules. */
+    static boolean sendsVerb(MethodKey call) {
+        return call.owner().equals(DO)
+                && (call.name().equals("send") || call.name().equals("continueAs"));
     }
 
     static boolean branches(MethodKey call) {

@@ -322,6 +322,7 @@ public final class KernelRun implements Run {
     @Override
     public <P, R> R ask(Command<P, R> command, P payload) {
         var reply = Values.done(messages.ask(command, payload));
+        writes.answered();
         steps.journal().lostSecrets().noteReply(command.reply(), reply);
         var verb = steps.code().verb(command.name());
 

@@ -6,17 +6,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
-import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.run.replay.Steps;
+import kontor.kernel.run.step.MessageRuns;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.WaitQueries;
 import kontor.kernel.where.Wanted;
 import kontor.sdk.spi.Backoff;
 import kontor.sdk.spi.Code;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the earliest event win among the branches of a {@code first}. A branch whose event had arrived before the call waits while a sibling has
@@ -91,7 +90,9 @@ final class RivalBranches {
         var strongest = Claim.NONE;
         for (int item = 0; item < plan.count() && strongest != Claim.EARLIER; item++) {
             if (item != self) {
-                var sibling = sibling(EachPage.id(parent, call.index(), item));
+                var sibling = MessageRuns.withSteps(EachPage.id(parent, call.index(), item), host)
+                        .findFirst()
+                        .orElse(null);
                 if (sibling == null && item >= plan.atOnce()) {
                     break;
                 }
@@ -101,14 +102,6 @@ final class RivalBranches {
             }
         }
         return strongest;
-    }
-
-    private @Nullable ActiveRun sibling(String page) {
-        return host.await(host.store().message(Message.RUNS, page)).stream()
-                .flatMap(logged -> logged.runs().stream())
-                .findFirst()
-                .flatMap(run -> host.await(host.store().parked(run.id())))
-                .orElse(null);
     }
 
     private Claim claimOf(ActiveRun sibling, Instant before) {

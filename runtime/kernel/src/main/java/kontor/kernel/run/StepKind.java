@@ -61,8 +61,8 @@ public enum StepKind {
     NEXT("next", Request.WAITS, Answer.MESSAGE, Repeated.NEVER, Shown.AS_TARGET),
     /** Looks for a message that ends a sleep whose time was already over. */
     ARRIVED("arrived", Request.VALUE, Answer.MESSAGE, Repeated.NEVER, Shown.AS_TARGET),
-    /** Looks up the messages on which the body of a scope had acted when it was stopped. */
-    RECEIVED("received", Request.OWN, Answer.OWN, Repeated.NEVER, Shown.AS_RULE),
+    /** Looks up the messages on which the body of a scope had acted when it was stopped or failed. */
+    RECEIVED("received", Request.OWN, Answer.OWN, Repeated.ALWAYS, Shown.AS_RULE),
     /** Sends the message that continues the run. Its answer says which messages the run has seen. */
     CONTINUE("continueAs", Request.MESSAGE, Answer.OWN, Repeated.NEVER, Shown.AS_TARGET),
     /** The first step of a run that has a {@linkplain Handover predecessor}. The shard records it. */
@@ -241,7 +241,7 @@ public enum StepKind {
     public boolean mayBeTakenAgain() {
         return switch (this) {
             case CLOCK, CALENDAR -> true;
-            case FAILURES, SETTLED, VERSION, BRANCHES_UNDONE -> false;
+            case FAILURES, RECEIVED, SETTLED, VERSION, BRANCHES_UNDONE -> false;
             default -> repeated == Repeated.ALWAYS;
         };
     }

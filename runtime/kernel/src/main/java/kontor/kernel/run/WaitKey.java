@@ -125,6 +125,12 @@ public record WaitKey(int step, int which, int count) {
         return outcome.has(LEFT);
     }
 
+    /** Whether the message with which a step has ended is one that a run has sent. Its id then has the run's and the step's. */
+    @ApiStatus.Internal
+    public static boolean isSentByRun(JsonNode outcome) {
+        return outcome.has("depth") && outcome.path("id").asText().matches("[^.]+\\.\\d+");
+    }
+
     /** Returns the stamp of the message with which a step has ended. */
     @ApiStatus.Internal
     public static Instant acceptedOf(JsonNode outcome) {

@@ -95,6 +95,7 @@ public final class WaitSteps {
         if (verb != null) {
             steps.data().received(verb.shape(), own);
             writes.received(verb.name(), own);
+            writes.waited(found);
         }
         boolean isRow = steps.code().noun(event.payload()) != null && (verb == null || !verb.external());
         return isRow ? Values.row(own, event.payload()) : Values.of(own, event.payload());

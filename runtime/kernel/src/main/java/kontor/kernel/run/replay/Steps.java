@@ -83,6 +83,7 @@ public final class Steps {
     private boolean hasOwnDecision;
     private final RunTime time;
     private Consumer<StepKind> beforeRead = _ -> {};
+    private Consumer<Query> afterQuery = _ -> {};
     private final CallerFiles callerFiles;
     private @Nullable TraceContext trace;
 
@@ -229,6 +230,11 @@ public final class Steps {
         beforeRead = action;
     }
 
+    /** Sets the action that follows each query, also in a replay. */
+    public void afterEachQuery(Consumer<Query> action) {
+        afterQuery = action;
+    }
+
     /** Enters the row or branch of the next step, and returns its id. */
     public String enterChild() {
         time.waited();
@@ -329,6 +335,14 @@ public final class Steps {
             beforeRead.accept(kind);
             return action.apply(step);
         });
+    }
+
+    /** A read of many rows. */
+    public JsonNode query(StepKind kind, NounModel noun, JsonNode request, Supplier<Outcome> action) {
+        var startedAt = journal.nextStartedAt();
+        var answer = read(kind, noun.name(), request, _ -> action.get());
+        afterQuery.accept(new Query(noun.name(), request, journal.index(), startedAt, answer, action));
+        return Values.done(answer);
     }
 
     /** A step that commits together with its record, and with that of the reads before it. */

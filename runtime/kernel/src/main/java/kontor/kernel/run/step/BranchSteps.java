@@ -25,7 +25,6 @@ import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.Lambdas.Computation;
 import kontor.sdk.Lambdas.Task;
-import kontor.sdk.Refusal;
 import kontor.sdk.Rule.Guarantee;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Branching;
@@ -119,10 +118,9 @@ public final class BranchSteps {
         var outcomes = outcomes(call);
         try {
             outcomes.requireEnoughOrCancelled();
-        } catch (Refusal refusal) {
-            // After a failure, the last step must stay the one that a retry repeats.
-            StoppedBody.takeMessages(step, host, steps);
-            throw refusal;
+        } catch (KontorException error) {
+            StoppedBody.takeAllMessages(step, host, steps);
+            throw error;
         }
         if (outcomes.result(0) == null) {
             StoppedBody.takeMessages(step, host, steps);
@@ -179,6 +177,9 @@ public final class BranchSteps {
         var request = request(call);
         var plan = BranchPlan.of(call.kind(), request);
         var summary = await(call, request, plan);
+        if (call.typeOf(0) != Void.class && journal.recordedAt(step) instanceof StepRecord recorded) {
+            writes.branched(recorded);
+        }
         var outcomes = new BranchOutcomes(call, plan, summary, answers, host, steps);
         if (plan.others() == BranchPlan.Others.STOPPED_WITH_COMMANDS) {
             if (outcomes.stopped().contains(0)) {

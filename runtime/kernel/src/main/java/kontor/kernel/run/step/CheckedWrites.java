@@ -18,6 +18,7 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.replay.Values;
@@ -40,6 +41,8 @@ public final class CheckedWrites {
     private final EntitySteps entities;
     private final ReservedReads reserved;
     private final ReadValues reads;
+    private final Totals totals;
+    private final CarriedValues carried;
     private final Conflicts conflicts;
     private final Supplier<TransactionSteps> transactions;
 
@@ -50,7 +53,10 @@ public final class CheckedWrites {
         this.reserved = reserved;
         this.earlier = new EarlierValues(rule, steps);
         this.reads = new ReadValues(rule, steps, earlier);
-        this.conflicts = new Conflicts(host, steps, reads, reserved);
+        this.totals = new Totals(rule, steps, reserved);
+        this.carried = new CarriedValues(rule, host, steps);
+        steps.afterEachQuery(totals::queried);
+        this.conflicts = new Conflicts(host, steps, reads, reserved, totals, carried);
         this.transactions = () -> new TransactionSteps(ticket, host, steps, entities, reads, reserved, conflicts);
     }
 
@@ -87,6 +93,25 @@ public final class CheckedWrites {
                 && steps.code().noun(verb.shape().type()) instanceof NounModel noun) {
             earlier.given(new EntityKey(noun, data.path("id").asText()), data);
         }
+    }
+
+    /** Notes the outcome of a wait whose message the run uses. */
+    public void waited(JsonNode found) {
+        if (steps.has(Guarantee.NO_LOST_UPDATES)) {
+            carried.received(found);
+        }
+    }
+
+    /** Notes that the current step has got the answer to a command. */
+    public void answered() {
+        if (steps.has(Guarantee.NO_LOST_UPDATES)) {
+            carried.answered();
+        }
+    }
+
+    /** Notes the step of branches that have results. */
+    void branched(StepRecord call) {
+        totals.branched(call);
     }
 
     /** Adds to the result of a branch the values that its parent may write back. */
@@ -212,7 +237,7 @@ public final class CheckedWrites {
         }
         return steps.effect(kind, entity.target(), request, (step, hash) -> {
             var answer = entities.write(entity, conflicts.guarded(entity, expected, command.get()), step, hash);
-            return expected != null && answer instanceof Outcome.Refused refused && Code.LOST_UPDATE.is(refused.code())
+            return answer instanceof Outcome.Refused refused && Code.LOST_UPDATE.is(refused.code())
                     ? conflicts.resolve(entity, expected, refused.detail(), List.of(entity))
                     : answer;
         });

@@ -254,8 +254,7 @@ public final class EntitySteps {
         var request = Json.object().put("limit", limit);
         request.set("where", Filters.json(filter));
         request.set("sort", Json.of(sort));
-        var rows = Values.done(
-                steps.read(StepKind.LIST, noun.name(), request, _ -> readRows(noun, filter, sort, max, enoughBytes)));
+        var rows = steps.query(StepKind.LIST, noun, request, () -> readRows(noun, filter, sort, max, enoughBytes));
         var result = new ArrayList<JsonNode>();
         rows.forEach(result::add);
         return result;
@@ -293,7 +292,7 @@ public final class EntitySteps {
 
     public long count(NounModel noun, Where<?> where) {
         var filter = Filters.of(noun, where);
-        return Values.done(steps.read(StepKind.COUNT, noun.name(), Filters.json(filter), _ -> countRows(noun, filter)))
+        return steps.query(StepKind.COUNT, noun, Filters.json(filter), () -> countRows(noun, filter))
                 .asLong();
     }
 

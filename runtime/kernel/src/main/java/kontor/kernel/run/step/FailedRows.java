@@ -1,8 +1,6 @@
 package kontor.kernel.run.step;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Store;
@@ -11,7 +9,6 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.replay.Steps;
-import kontor.kernel.run.replay.StoreRefusal;
 import kontor.kernel.run.replay.Values;
 import kontor.kernel.shard.EachPage;
 import kontor.sdk.KontorException;
@@ -51,9 +48,7 @@ public final class FailedRows {
         long open = 0;
         long uncounted = rows;
         for (int page = 0, missing = 0; uncounted > 0 && missing < MAX_MISSING_PAGES; page++) {
-            var runs = StoreRefusal.await(host, host.store().message(Message.RUNS, EachPage.id(parent, step, page)))
-                    .map(Store.LoggedMessage::runs)
-                    .orElse(List.of());
+            var runs = MessageRuns.briefs(EachPage.id(parent, step, page), host);
             missing = runs.isEmpty() ? missing + 1 : 0;
             uncounted -= Math.max(1, runs.size());
             open += runs.stream().filter(FailedRows::isOpen).count();

@@ -87,7 +87,7 @@ public final class QuerySteps {
         };
         var request = Json.object().put("field", aggregation.field()).put("by", aggregation.by());
         request.set("where", Filters.json(filter));
-        var rows = Values.done(steps.read(kind, noun.name(), request, _ -> query(noun, filter, aggregation, limit)));
+        var rows = steps.query(kind, noun, request, () -> query(noun, filter, aggregation, limit));
         var figures = new ArrayList<Figure>();
         var group = aggregation.by() == null ? null : Filters.shape(noun, aggregation.by());
         rows.forEach(row -> figures.add(new Figure(

@@ -171,11 +171,16 @@ final class ReadValues {
         if (!steps.has(Guarantee.NO_LOST_UPDATES)) {
             return null;
         }
-        Predicate<String> isTested = field -> conditions.stream().anyMatch(where -> where.findValue(field) != null);
-        var fields = setBy(entity, command)
-                .filter(field -> isDerived(entity.noun(), field) && !isTested.test(field) && !isTested.test("version"))
+        var fields = untested(entity, command, conditions)
+                .filter(field -> isDerived(entity.noun(), field))
                 .toList();
         return withEarlier(entity, fields, lastRead(entity, fields));
+    }
+
+    /** Returns the fields that a command sets, except those that its conditions protect. */
+    static Stream<String> untested(EntityKey entity, EntityCommand command, List<JsonNode> conditions) {
+        Predicate<String> isTested = field -> conditions.stream().anyMatch(where -> where.findValue(field) != null);
+        return setBy(entity, command).filter(field -> !isTested.test(field) && !isTested.test("version"));
     }
 
     /**
@@ -274,7 +279,7 @@ final class ReadValues {
                         .contains(DataUse.nameOf(noun.shape().type()) + "." + field);
     }
 
-    private static boolean isDeletion(EntityCommand command) {
+    static boolean isDeletion(EntityCommand command) {
         return command instanceof EntityCommand.Delete
                 || (command instanceof EntityCommand.Sequence(var commands)
                         && commands.stream().anyMatch(ReadValues::isDeletion));

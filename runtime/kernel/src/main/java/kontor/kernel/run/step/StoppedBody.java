@@ -2,7 +2,6 @@ package kontor.kernel.run.step;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.stream.IntStream;
-import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.BranchPlan;
@@ -12,7 +11,6 @@ import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.WaitKey;
 import kontor.kernel.run.replay.SeenMessages;
 import kontor.kernel.run.replay.Steps;
-import kontor.kernel.run.replay.StoreRefusal;
 import kontor.kernel.run.replay.Values;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
@@ -26,26 +24,35 @@ final class StoppedBody {
     private final Steps steps;
     private final SeenMessages seen = new SeenMessages();
 
-    private StoppedBody(RunHost host, Steps steps) {
+    /** Whether the body has ended by itself. What made it throw may be its last message, which must not come again. */
+    private final boolean hasThrown;
+
+    private StoppedBody(boolean hasThrown, RunHost host, Steps steps) {
+        this.hasThrown = hasThrown;
         this.host = host;
         this.steps = steps;
     }
 
     /** Takes them, as a step, for the scope at an earlier step. */
     static void takeMessages(int scope, RunHost host, Steps steps) {
+        new StoppedBody(false, host, steps).take(scope);
+    }
+
+    /** The same for a body that has refused or failed. */
+    static void takeAllMessages(int scope, RunHost host, Steps steps) {
+        new StoppedBody(true, host, steps).take(scope);
+    }
+
+    private void take(int scope) {
         var found = steps.read(StepKind.RECEIVED, "", Json.object(), _ -> {
-            var body = new StoppedBody(host, steps);
-            body.visit(EachPage.id(steps.runId(), scope, 0));
-            return new Done(body.seen.addTo(Json.object()));
+            visit(EachPage.id(steps.runId(), scope, 0));
+            return new Done(seen.addTo(Json.object()));
         });
         steps.seen().takeFrom(Values.done(found), steps::currentNameOf);
     }
 
     private void visit(String page) {
-        StoreRefusal.await(host, host.store().message(Message.RUNS, page)).stream()
-                .flatMap(logged -> logged.runs().stream())
-                .flatMap(run -> StoreRefusal.await(host, host.store().parked(run.id())).stream())
-                .forEach(this::visit);
+        MessageRuns.withSteps(page, host).forEach(this::visit);
     }
 
     private void visit(ActiveRun branch) {
@@ -60,7 +67,9 @@ final class StoppedBody {
         for (var step : own) {
             if (StepKind.ALL.is(step)) {
                 visitBranches(branch.run().id(), step);
-            } else if (step.outcome() instanceof Done(var value) && !value.isNull() && step.index() < lastAct) {
+            } else if (step.outcome() instanceof Done(var value)
+                    && !value.isNull()
+                    && (hasThrown || step.index() < lastAct)) {
                 take(step, value);
             }
         }

@@ -354,7 +354,7 @@ final class TransactionSteps {
     }
 
     private Outcome.Refused refused(Participant by, EntityAnswer.Refused refusal, List<Participant> all) {
-        var detail = by.expected() != null && Code.LOST_UPDATE.is(refusal.code())
+        var detail = Code.LOST_UPDATE.is(refusal.code())
                 ? conflicts
                         .resolve(
                                 by.key(),
