@@ -200,7 +200,7 @@ public final class ShardMachine {
         rows = new WaitingRows(outbox, pages, turns, table);
         runs = new Runs(
                 context, turns, order, queue, reads, table, passes, batches, coordinator, loadedRuns, dispatcher, rows);
-        cancellable = new CancellableRuns(context, outbox, order, reads);
+        cancellable = new CancellableRuns(context, outbox, order, dispatcher, reads);
         inbox = new Inbox(context, waiters, pages, runs, participants, queue, events, cancellable);
         ticks = new Ticks(context, inbox, reads, each, snapshot);
         completion = new RunCompletion(

@@ -2,8 +2,10 @@ package kontor.kernel.shard.messages;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +25,7 @@ import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.kernel.shard.core.Outbox;
 import kontor.kernel.shard.core.PendingReads;
 import kontor.kernel.shard.core.ShardContext;
+import kontor.kernel.shard.scheduling.Dispatcher;
 import kontor.kernel.shard.scheduling.TurnOrder;
 import org.jspecify.annotations.Nullable;
 
@@ -34,17 +37,26 @@ public final class CancellableRuns {
     private final ShardContext context;
     private final Outbox outbox;
     private final TurnOrder order;
+    private final Dispatcher dispatcher;
     private final PendingReads reads;
 
     /** By subject and by run. */
     private final Map<String, Map<String, Cancellable>> bySubject = new HashMap<>();
 
+    /** Those of them that a message has cancelled, in that order. */
+    private final Map<String, Map<String, Cancellable>> cancelled = new HashMap<>();
+
     /** During a recovery, the cancelled runs that have no place yet, by subject. */
     private final Map<String, List<Cancellable>> unplaced = new HashMap<>();
 
+    /** By cancelled run, the places that hold up the rules which it continues. */
+    private final Map<String, List<String>> standIns = new HashMap<>();
+
     private long lastNumber;
 
-    public CancellableRuns(ShardContext context, Outbox outbox, TurnOrder order, PendingReads reads) {
+    public CancellableRuns(
+            ShardContext context, Outbox outbox, TurnOrder order, Dispatcher dispatcher, PendingReads reads) {
+        this.dispatcher = dispatcher;
         this.context = context;
         this.outbox = outbox;
         this.order = order;
@@ -81,6 +93,9 @@ public final class CancellableRuns {
             rows.removeAll(earlier);
             earlier.forEach(this::place);
         }
+        if (run.hasNotBegun() && !run.isRow()) {
+            holdUp(run.rule(), run.subject(), run.startedAt());
+        }
     }
 
     /** Restores the remaining places. */
@@ -92,9 +107,13 @@ public final class CancellableRuns {
     private void place(Cancellable row) {
         // Its own recovery may have ended it.
         if (find(row.subject(), row.run()) != null) {
-            order.reserve(row.run(), row.rule(), row.subject(), Objects.requireNonNull(row.cancelledAt()));
+            reserve(row);
             reads.answered(row.run());
         }
+    }
+
+    private boolean reserve(Cancellable row) {
+        return order.reserve(row.run(), row.rule(), row.subject(), Objects.requireNonNull(row.cancelledAt()));
     }
 
     // --- runs
@@ -102,6 +121,18 @@ public final class CancellableRuns {
     private void add(Cancellable row) {
         lastNumber = Math.max(lastNumber, row.number());
         bySubject.computeIfAbsent(row.subject(), _ -> HashMap.newHashMap(1)).put(row.run(), row);
+        if (row.cancelledAt() == null) {
+            remove(cancelled, row);
+        } else {
+            cancelled
+                    .computeIfAbsent(row.subject(), _ -> LinkedHashMap.newLinkedHashMap(1))
+                    .put(row.run(), row);
+        }
+    }
+
+    private static void remove(Map<String, Map<String, Cancellable>> from, Cancellable row) {
+        from.computeIfPresent(
+                row.subject(), (_, rows) -> rows.remove(row.run()) != null && rows.isEmpty() ? null : rows);
     }
 
     private void save(Cancellable row, Out out) {
@@ -110,8 +141,8 @@ public final class CancellableRuns {
     }
 
     private void delete(Cancellable row, Out out) {
-        bySubject.computeIfPresent(
-                row.subject(), (_, rows) -> rows.remove(row.run()) != null && rows.isEmpty() ? null : rows);
+        remove(bySubject, row);
+        remove(cancelled, row);
         out.event(new ShardEvent.FlowMoved(row.name(), null));
     }
 
@@ -121,8 +152,33 @@ public final class CancellableRuns {
         var inherited = find(run.subject(), predecessor) instanceof Cancellable row
                 ? typesOf(row).stream().filter(type -> !own.contains(type)).toList()
                 : List.<String>of();
+        if (run.row() == null && !own.isEmpty()) {
+            placeCancelled(run.subject());
+            holdUp(run.rule(), run.subject(), Instant.MAX);
+        }
         if (run.row() == null && !(own.isEmpty() && inherited.isEmpty())) {
             save(new Cancellable(run.id(), run.rule(), run.subject(), lastNumber + 1, null, null, inherited), out);
+        }
+    }
+
+    /** A cancelled run that has waited for long has given up its place, and takes it again before the run that replaces it. */
+    private void placeCancelled(String subject) {
+        for (var row : cancelled.getOrDefault(subject, Map.of()).values()) {
+            if (reserve(row)) {
+                reads.answered(row.run());
+            }
+        }
+    }
+
+    /** Lets a new run wait for the cancelled continuations of its rule's runs, which may be of other rules. */
+    private void holdUp(String rule, String subject, Instant accepted) {
+        for (var row : cancelled.getOrDefault(subject, Map.of()).values()) {
+            if (!row.inherited().isEmpty()
+                    && !Objects.requireNonNull(row.cancelledAt()).isAfter(accepted)
+                    && !Collections.disjoint(typesOf(row), typesOf(rule))
+                    && order.standIn(row.run(), row.rule(), rule, subject) instanceof String place) {
+                standIns.computeIfAbsent(row.run(), _ -> new ArrayList<>(1)).add(place);
+            }
         }
     }
 
@@ -151,6 +207,9 @@ public final class CancellableRuns {
             } else {
                 delete(row, out);
             }
+            if (standIns.remove(run.id()) instanceof List<String> places) {
+                places.forEach(place -> dispatcher.forget(place, out));
+            }
         }
     }
 
@@ -160,11 +219,11 @@ public final class CancellableRuns {
             return;
         }
         var type = context.model().lexicon().currentName(message.type());
-        var cancelled = bySubject.getOrDefault(message.subject(), Map.of()).values().stream()
+        var concerned = bySubject.getOrDefault(message.subject(), Map.of()).values().stream()
                 .filter(row -> row.cancelledAt() == null && typesOf(row).contains(type))
                 .sorted(Comparator.comparingLong(Cancellable::number).reversed())
                 .toList();
-        for (var row : cancelled) {
+        for (var row : concerned) {
             if (row.failedAt() == null) {
                 save(row.at(null, now), out);
                 order.reserve(row.run(), row.rule(), row.subject(), now);

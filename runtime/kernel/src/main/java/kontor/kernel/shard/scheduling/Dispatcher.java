@@ -2,6 +2,7 @@ package kontor.kernel.shard.scheduling;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.flow.Hold;
@@ -12,6 +13,7 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.Handover;
 import kontor.kernel.run.PreviousAttempt;
+import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.shard.EachPage;
@@ -100,7 +102,10 @@ public final class Dispatcher {
         }
         if (!place.hasTurn()) {
             var holder = place.lane.order.holders().getFirst();
-            return new Hold(Reason.TURN, events.isPlaceholder(holder) ? null : holder.run, null);
+            return new Hold(
+                    Reason.TURN,
+                    events.isPlaceholder(holder) ? null : Objects.requireNonNullElse(holder.standsFor, holder.run),
+                    null);
         }
         if (!hasRoom && queue.lackOf(place) instanceof Reason lack) {
             return Hold.by(lack);
@@ -165,7 +170,7 @@ public final class Dispatcher {
             queue.move(place, Stage.KEPT);
             lend(place, true, out);
         } else {
-            forget(loaded.run.id(), out);
+            giveUpPlace(loaded, out);
         }
         loadedRuns.moved(loaded, context.after(Transition.ENTER_GATE, loaded.run, loaded.soFar()), null, out);
     }
@@ -333,14 +338,27 @@ public final class Dispatcher {
         }
     }
 
-    /** Keeps the reservation of a cancelled run that has to wait, for as long as any run keeps its turn for a command. The run is read again then. */
+    /** The same for a run that leaves memory, unless it was cancelled and must not be passed. */
+    void giveUpPlace(LoadedRun loaded, Out out) {
+        if (order.reserveAgain(loaded)) {
+            reviewReservation(loaded.run.id(), out);
+        } else {
+            forget(loaded.run.id(), out);
+        }
+    }
+
+    /**
+     * Keeps the reservation of a cancelled run that has to wait: for as long as any run keeps its turn for a command, and beyond that while it is
+     * being replaced. The run is read again then.
+     */
     public void reviewReservation(String run, Out out) {
-        if (turns.find(run) instanceof Place place
-                && place.reservedUntil instanceof Instant until
-                && !reads.isBeingRead(run)) {
-            if (until.isAfter(context.now())) {
+        if (turns.find(run) instanceof Place place && place.reservedUntil != null && !reads.isBeingRead(run)) {
+            if (!place.reservedUntil.isAfter(context.now()) && order.isReplaced(place)) {
+                place.reservedUntil = context.now().plus(RunHost.PATIENCE);
+            }
+            if (place.reservedUntil.isAfter(context.now())) {
                 lend(place, true, out);
-                out.effect(new Effect.Timer(new Due(until, run, null)));
+                out.effect(new Effect.Timer(new Due(place.reservedUntil, run, null)));
             } else {
                 forget(run, out);
             }

@@ -69,8 +69,12 @@ public final class TurnOrder {
 
     /** Returns a value that is equal for the runs that take turns with each other. */
     public Object keyOf(ListedRun run) {
+        return keyOf(run.rule(), run.subject());
+    }
+
+    private Object keyOf(String rule, String subject) {
         return Objects.requireNonNullElse(
-                mailboxOf(run.rule(), run.subject()), List.of(context.model().firstNameOf(run.rule()), run.subject()));
+                mailboxOf(rule, subject), List.of(context.model().firstNameOf(rule), subject));
     }
 
     /** Returns the place of a run. One that has none joins the end of its order. */
@@ -142,35 +146,87 @@ public final class TurnOrder {
                 && !known.flow().limits().isEmpty();
     }
 
-    /** Gives a run that a message has cancelled the place of that message, so that later runs do not pass its compensation while it is being read. */
-    public void reserve(String run, String rule, String subject, Instant cancelledAt) {
-        if (turns.find(run) == null && mayReserve(run, rule)) {
-            join(run, rule, subject, cancelledAt, Claim.PLAIN, null).reservedUntil =
-                    context.now().plus(RunHost.PATIENCE);
+    /**
+     * Gives a run that a message has cancelled a place, so that later runs do not pass its compensation. Returns whether the place is new; a read of
+     * the run must then follow, which decides how long it is kept.
+     */
+    public boolean reserve(String run, String rule, String subject, Instant cancelledAt) {
+        if (!mayReserve(rule)) {
+            return false;
         }
+        if (turns.find(run) instanceof Place place) {
+            place.isCancelled = true;
+            if (place.waitsForBranches) {
+                place.reservedUntil = context.now().plus(RunHost.PATIENCE);
+            }
+            return false;
+        }
+        var place = join(run, rule, subject, cancelledAt, Claim.PLAIN, null);
+        place.isCancelled = true;
+        place.reservedUntil = context.now().plus(RunHost.PATIENCE);
+        // A gate orders the runs that have begun, and the one that is inside must not wait for this place.
+        if (!place.hasTurn() && sharing(rule) == null && table.has(run)) {
+            place.lane.order.grant(place);
+        }
+        return true;
     }
 
-    /** Lets such a run keep its place as it begins to wait for its command or branches. Returns false for any other run. */
+    /** Lets such a run keep its place as it leaves memory, if it waits for its command or branches, or is being replaced. Returns whether it does. */
     boolean reserveAgain(LoadedRun loaded) {
         var run = loaded.run;
-        if (!run.state().ended()
-                && Cancellations.isByMessage(run)
-                && (loaded.waitsForOtherRuns() || loaded.waitsForCompensations())
-                && mayReserve(run.id(), run.rule())
-                && turns.find(run.id()) instanceof Place place) {
-            place.reservedUntil = context.now().plus(RunHost.PATIENCE);
-            return true;
+        if (run.state().ended()
+                || !(turns.find(run.id()) instanceof Place place)
+                || !isCancelled(place, run)
+                || !(loaded.waitsForOtherRuns() || loaded.waitsForCompensations() || isReplaced(place))) {
+            return false;
         }
-        return false;
+        queue.move(place, Stage.KEPT);
+        place.isCancelled = true;
+        place.isPastGates = false;
+        place.reservedUntil = context.now().plus(RunHost.PATIENCE);
+        return true;
     }
 
-    // The turns of the other rules are gates.
-    private boolean mayReserve(String run, String rule) {
+    /**
+     * Holds up the new runs of a rule for a cancelled run that takes its turns elsewhere. Returns the name under which the place must be given up,
+     * or null if none was added.
+     */
+    public @Nullable String standIn(String run, String ownRule, String rule, String subject) {
+        var name = run + " " + context.model().firstNameOf(rule);
+        if (!mayReserve(rule)
+                || turns.find(name) != null
+                || keyOf(ownRule, subject).equals(keyOf(rule, subject))) {
+            return null;
+        }
+        var place = join(name, rule, subject, context.now(), Claim.PLAIN, null);
+        place.isCancelled = true;
+        place.lends = true;
+        place.standsFor = run;
+        return name;
+    }
+
+    /** Whether a run keeps its turn by a reservation. It may have lost its first place. */
+    boolean isCancelled(Place place, RunRecord run) {
+        return place.isCancelled || (Cancellations.isByMessage(run) && mayReserve(run.rule()));
+    }
+
+    /** Whether a new run of a rule with {@code cancelOn} waits behind a cancelled one. */
+    boolean isReplaced(Place cancelled) {
+        return cancelled
+                .lane
+                .order
+                .waiting()
+                .anyMatch(next -> !next.isCancelled
+                        && context.model().rule(next.lane.rule.name) instanceof RuleModel rule
+                        && !rule.flow().openRuns().cancelledBy().isEmpty());
+    }
+
+    // An exclusive run keeps its gate to its end.
+    private boolean mayReserve(String rule) {
         return context.model().rule(rule) instanceof RuleModel known
                 && !known.options().parallel()
                 && !known.flow().exclusive()
-                && known.flow().collect() == null
-                && (known.sharesTurns() || (known.flow().limits().isEmpty() && !table.has(run)));
+                && known.flow().collect() == null;
     }
 
     /** Whether a run keeps its shared turn while it waits at a gate. Behind an exclusive run, that could last for months. */
@@ -195,11 +251,11 @@ public final class TurnOrder {
                 && order.isTaken();
     }
 
-    /** Whether runs of its lane were queued before their rule had gates, and must reach these first. */
+    /** Whether runs of its lane must reach the gates first: cancelled ones, or those that were queued before their rule had gates. */
     boolean anyBeforeGates(RunRecord run) {
-        return turns.queued() > 0
-                && turns.rule(context.model().firstNameOf(run.rule())).lanes.get(run.subject()) instanceof Lane lane
-                && lane.beforeGates > 0;
+        return turns.rule(context.model().firstNameOf(run.rule())).lanes.get(run.subject()) instanceof Lane lane
+                && (lane.beforeGates > 0
+                        || (lane.order.isTaken() && lane.order.holders().getFirst().isCancelled));
     }
 
     /** Returns since when a stored run that continues has waited for a turn which it had given up; null if it has its turn, or never had it. */

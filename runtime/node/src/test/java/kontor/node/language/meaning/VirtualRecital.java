@@ -19,6 +19,7 @@ import kontor.sdk.words.Event;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.memory.MemoryStore;
 import kontor.testkit.simulation.Dice;
+import kontor.testkit.virtual.Outside;
 import kontor.testkit.virtual.VirtualNode;
 import kontor.testkit.virtual.Witness;
 
@@ -37,11 +38,15 @@ final class VirtualRecital {
     private final MemoryStore store;
 
     VirtualRecital(Class<? extends Business> business, long seed) {
+        this(business, seed, Witness.Call::request);
+    }
+
+    VirtualRecital(Class<? extends Business> business, long seed, Outside outside) {
         model = MODELS.computeIfAbsent(
                 business, _ -> Businesses.of(List.of(business)).code().model().withoutReconciliation());
         store = new MemoryStore(model, SHAPE.shards());
         dice = new Dice(seed);
-        node = new VirtualNode(SHAPE, model, store, Witness.Call::request, dice, Witness.NONE, Rehearsal.START);
+        node = new VirtualNode(SHAPE, model, store, outside, dice, Witness.NONE, Rehearsal.START);
     }
 
     /** Returns when the message is accepted, so that the next one comes after it. */
