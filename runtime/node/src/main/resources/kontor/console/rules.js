@@ -38,6 +38,7 @@ function layout(rules) {
 }
 
 const source = (rule) => rule.listens || `every ${rule.cron}`;
+const kindOf = (rule, effect) => (effect.kind === "waits" && rule.cancelledBy.includes(effect.target) ? "is cancelled by" : effect.kind);
 
 function curve(x1, y1, x2, y2) {
   const middle = (x1 + x2) / 2;
@@ -91,7 +92,7 @@ function Listing({ rules, chosen, onChoose }) {
       columns: [{ title: "Rule" }, { title: "Started by" }, { title: "Does" }, { title: "Open runs", class: "right" }, { title: "Action" }],
       rows: rules.map((rule) => ({
         key: rule.rule,
-        cells: [h("a", { href: link.runs(rule.rule) }, rule.rule), h("code", null, source(rule)), rule.does.map((one) => h("div", { key: one.kind + one.target }, h("span", { class: "faint" }, one.kind, " "), h("code", null, one.target))), rule.open, h(Action, pausing(rule.rule))],
+        cells: [h("a", { href: link.runs(rule.rule) }, rule.rule), h("code", null, source(rule)), rule.does.map((one) => h("div", { key: one.kind + one.target }, h("span", { class: "faint" }, kindOf(rule, one), " "), h("code", null, one.target))), rule.open, h(Action, pausing(rule.rule))],
       })),
     }),
   ];

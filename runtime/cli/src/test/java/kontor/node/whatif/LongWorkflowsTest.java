@@ -215,6 +215,8 @@ class LongWorkflowsTest {
 
         assertThat(rules.get("Kiosk.open")).contains("Cart.added", "Cart.paid", "Cart.resumed");
         assertThat(rules.get("Kiosk.fulfil")).contains("Cart.paid", "Cart.dropped", "Heartbeat");
+        assertThat(operator.get("/rules").toString())
+                .contains("\"cancelledBy\":[\"Cart.dropped\"]", "\"shared\":\"cart\"");
     }
 
     @Test

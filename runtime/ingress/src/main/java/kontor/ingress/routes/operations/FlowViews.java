@@ -61,7 +61,12 @@ final class FlowViews {
                 || flow.collect() != null
                 || (flow.hasGates() && !rule.options().parallel())) {
             gates.add(gate(
-                    option(flow), turnLimit(rule), flow.turnKey() != null, null, turn, filter.seesKeys(rule, false)));
+                    option(flow),
+                    turnLimit(rule),
+                    flow.turnKey() != null,
+                    flow.openRuns().turnGroup(),
+                    turn,
+                    filter.seesKeys(rule, false)));
         }
         for (var limit : flow.limits()) {
             var period = limit.period();

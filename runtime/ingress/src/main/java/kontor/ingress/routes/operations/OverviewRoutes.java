@@ -43,6 +43,10 @@ public final class OverviewRoutes {
             @Nullable String cron,
             boolean answers,
             List<Effect> does,
+
+            @Schema("The messages that cancel its runs. They are also listed as waits")
+            List<String> cancelledBy,
+
             long open,
             @Schema("Runs that flow control holds back") long queued,
             List<FlowViews.Gate> flow) {}
@@ -125,6 +129,7 @@ public final class OverviewRoutes {
                         .filter(one -> !one.equals(Flow.ACCOUNT))
                         .map(one -> new Effect(one.kind(), one.target()))
                         .toList(),
+                rule.flow().openRuns().cancelledBy(),
                 names.stream().mapToLong(name -> open.getOrDefault(name, 0L)).sum(),
                 flow.queued(names),
                 FlowViews.gates(context.model(), rule, flow, filter));
