@@ -7,14 +7,14 @@ import kontor.testkit.cassandra.CassandraServer;
 import kontor.testkit.postgres.PostgresServer;
 
 /** The configuration of a cluster of one node on a shared store. */
-final class StoreSettings {
+public final class StoreSettings {
     private StoreSettings() {}
 
-    static String postgres(Path folder) throws SQLException {
+    public static String postgres(Path folder) throws SQLException {
         return postgres(folder, PostgresServer.shared().newDatabase());
     }
 
-    static String postgres(Path folder, String database) {
+    public static String postgres(Path folder, String database) {
         var server = PostgresServer.shared();
         return cluster(
                 folder,
@@ -22,7 +22,7 @@ final class StoreSettings {
                         .formatted(server.url(database), PostgresServer.USER, server.password()));
     }
 
-    static String cassandra(Path folder, String keyspace) {
+    public static String cassandra(Path folder, String keyspace) {
         return cluster(
                 folder,
                 "kind = cassandra, cassandra { contact-points = \"127.0.0.1:%d\", keyspace = %s, timeout = 60 s }"
@@ -30,7 +30,7 @@ final class StoreSettings {
     }
 
     /** Returns the settings of another node of the same cluster. */
-    static String joining(String settings) {
+    public static String joining(String settings) {
         return settings + "\nkontor.cluster.port = " + FreePorts.one();
     }
 

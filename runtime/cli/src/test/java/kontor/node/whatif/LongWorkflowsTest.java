@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @SuppressWarnings("NullAway.Init") // Set before each test.
 class LongWorkflowsTest {
-    private static final Sources SHOP = Sources.of("kiosk", "Kiosk")
+    static final Sources SHOP = Sources.of("kiosk", "Kiosk")
             .type("kiosk.Heartbeat", "@Noun public record Heartbeat(String id, List<String> lines) {}")
             .type(
                     "kiosk.Buyer",
@@ -114,6 +114,10 @@ class LongWorkflowsTest {
     }
 
     private void awaitLines(String id, String... lines) {
+        awaitLines(operator, id, lines);
+    }
+
+    static void awaitLines(Operator operator, String id, String... lines) {
         assertThat(Operator.await(
                         () -> operator.call("GET", "/db/Heartbeat/" + id, "")
                                 .findPath("lines")
@@ -126,11 +130,11 @@ class LongWorkflowsTest {
 
     /** In each, the run and the branch for the cancellation wait, and the body sleeps. */
     private void awaitBothScopes() {
-        awaitRuns("fulfil", "sleeping", 2);
-        awaitRuns("fulfil", "waiting", 4);
+        awaitRuns(operator, "fulfil", "sleeping", 2);
+        awaitRuns(operator, "fulfil", "waiting", 4);
     }
 
-    private void awaitRuns(String rule, String state, int runs) {
+    static void awaitRuns(Operator operator, String rule, String state, int runs) {
         Operator.await(
                 () -> operator.get("/runs?state=" + state + "&rule=Kiosk." + rule)
                         .get("items"),
@@ -149,7 +153,7 @@ class LongWorkflowsTest {
         send("ordered", "a");
         send("ordered", "b");
         awaitBothScopes();
-        awaitRuns("resume", "waiting", 1);
+        awaitRuns(operator, "resume", "waiting", 1);
         var next = SHOP.edit("total ", "sum ")
                 .edit("@Verb public record Added", "@Was(\"added\") @Verb public record Put")
                 .edit("$.Cart.added", "$.Cart.put")
