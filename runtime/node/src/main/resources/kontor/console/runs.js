@@ -103,9 +103,13 @@ function StackTrace({ text }) {
   return text ? h("pre", { class: "json stack", tabindex: 0, "aria-label": "Stack trace" }, text) : null;
 }
 
-function Step({ step, from, length }) {
+/** A wait names all the messages that would end it. */
+const targetOf = (step) => [step.target, ...(step.kind === "next" ? (step.request?.unless ?? []).map((other) => other.type) : [])].join(" or ");
+
+function Step({ step, from, length, runEnd }) {
+  const until = step.endedAt ?? runEnd;
   const start = new Date(step.startedAt) - from;
-  const end = (step.endedAt ? new Date(step.endedAt) : Date.now()) - from;
+  const end = (until ? new Date(until) : Date.now()) - from;
   const left = `${(100 * start) / length}%`;
   const width = `${Math.max(0.4, (100 * (end - start)) / length)}%`;
   const refused = step.error !== undefined && step.error !== null && !isNotMet(step);
@@ -119,9 +123,9 @@ function Step({ step, from, length }) {
         "summary",
         null,
         h("span", { class: "faint number" }, step.index),
-        h("span", null, h("strong", null, step.kind), " ", step.kind === "branch" && step.request ? h("a", { href: link.run(step.request.run) }, `item ${step.target}`) : (writtenBy(step) ?? step.target)),
+        h("span", null, h("strong", null, step.kind), " ", step.kind === "branch" && step.request ? h("a", { href: link.run(step.request.run) }, `item ${step.target}`) : (writtenBy(step) ?? targetOf(step))),
         h("span", { class: "track" }, h("i", { class: step.endedAt ? (refused ? "refused" : "") : "open", style: { left, width } })),
-        h("span", { class: "faint" }, step.endedAt ? span(end - start) : "in progress", step.attempts > 1 ? ` ×${step.attempts}` : ""),
+        h("span", { class: "faint" }, step.endedAt ? span(end - start) : runEnd ? "stopped" : "in progress", step.attempts > 1 ? ` ×${step.attempts}` : ""),
       ),
       h(Writes, { step }),
       step.hidden
@@ -144,7 +148,7 @@ export function RunPage({ id }) {
   const { data: releases } = useReleases();
   if (!run) return h(Page, { title: "Run" }, h(Failure, { error }));
   const from = Math.min(new Date(run.startedAt), ...run.steps.map((step) => new Date(step.startedAt)));
-  const to = Math.max(run.endedAt ? new Date(run.endedAt) : 0, ...run.steps.map((step) => (step.endedAt ? new Date(step.endedAt) : Date.now())), from + 1);
+  const to = Math.max(run.endedAt ? new Date(run.endedAt) : 0, ...run.steps.map((step) => new Date(step.endedAt ?? run.endedAt ?? Date.now())), from + 1);
   const facts = [
     ["State", h(State, { state: run.state })],
     ["Event", h("a", { href: link.event(run.event) }, run.type)],
@@ -183,7 +187,7 @@ export function RunPage({ id }) {
     h("dl", { class: "facts card" }, facts.filter(([, value]) => value !== null && value !== undefined).map(([name, value]) => [h("dt", null, name), h("dd", null, value)])),
     h(Talks, { steps: run.steps }),
     h("h2", null, `Steps (${run.steps.length})`),
-    run.steps.length ? h("ol", { class: "bars card" }, run.steps.map((step) => h(Step, { key: step.index, step, from, length: to - from }))) : h("p", { class: "faint" }, "None recorded."),
+    run.steps.length ? h("ol", { class: "bars card" }, run.steps.map((step) => h(Step, { key: step.index, step, from, length: to - from, runEnd: run.endedAt }))) : h("p", { class: "faint" }, "None recorded."),
     run.result !== null && run.result !== undefined ? [h("h2", null, "Result"), h(Json, { value: run.result })] : null,
   );
 }

@@ -224,6 +224,16 @@ class LongWorkflowsTest {
     }
 
     @Test
+    void theRulesThatShareATurnShowThatItIsInUse() {
+        operator.awaitState(add(1), "waiting");
+
+        assertThat(operator.get("/rules").findParents("shared"))
+                .filteredOn(gate -> gate.get("shared").asText().equals("cart"))
+                .extracting(gate -> gate.get("permitsInUse").asInt())
+                .containsExactly(1, 1);
+    }
+
+    @Test
     void aRunOfAPausedRuleIsCancelledBeforeItsFirstStep() {
         operator.write("POST", "/rules/Kiosk.fulfil/pause", "");
         var run = send("ordered", "a");

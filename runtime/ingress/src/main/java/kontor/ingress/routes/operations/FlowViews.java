@@ -56,7 +56,7 @@ final class FlowViews {
     static List<Gate> gates(Model model, RuleModel rule, FlowFigures figures, RoleFilter filter) {
         var gates = new ArrayList<Gate>();
         var flow = rule.flow();
-        var turn = figures.queue(model.firstNameOf(rule.name()), GateId.TURN);
+        var turn = figures.queue(GateId.scopeOfTurn(model, rule), GateId.TURN);
         if (turn.queued() > 0
                 || flow.collect() != null
                 || (flow.hasGates() && !rule.options().parallel())) {
