@@ -110,9 +110,9 @@ class ReadingOrderTest {
             run.OpenRun > shard.EachPage shard.ShardSnapshot
             run.RunHost > shard.EachPage shard.ShardSnapshot
             run.RivalBranches > shard.EachPage shard.ShardSnapshot
-            run.step.CarriedValues > shard.ShardSnapshot
             run.step.FailedRows > shard.EachPage
             run.step.MessageRuns > shard.ShardSnapshot
+            run.step.Senders > shard.ShardSnapshot
             run.step.StoppedBody > shard.EachPage shard.ShardSnapshot
             run.RunTrace > shard.EachPage
             """;

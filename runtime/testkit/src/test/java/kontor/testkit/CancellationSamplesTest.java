@@ -6,6 +6,7 @@ import static kontor.sdk.Do.atOnce;
 import static kontor.sdk.Do.continueAs;
 import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
+import static kontor.sdk.Do.each;
 import static kontor.sdk.Do.first;
 import static kontor.sdk.Do.hours;
 import static kontor.sdk.Do.minutes;
@@ -297,6 +298,68 @@ class CancellationSamplesTest {
                                 .map(Samples::signal)
                                 .toList())
                 .then(noted("a", "caught", "b", "caught", "c", "d"));
+    }
+
+    static final class SlowToUndo implements Business {
+        final Rule refusing = on($.Matter.opened, _ -> {
+            try {
+                note("finished "
+                        + scope(hours(1), () -> {
+                            undo(() -> sleep(hours(2)));
+                            throw refuse("sold out");
+                        }));
+            } catch (Refusal refusal) {
+                note(refusal.getMessage());
+            }
+        });
+
+        final Rule withRows = on(
+                $.Matter.started,
+                _ -> note("finished "
+                        + scope(
+                                hours(1),
+                                () -> each($.Slot, slot -> {
+                                    undo(() -> {
+                                        sleep(hours(1));
+                                        note(slot.id() + " released");
+                                    });
+                                    sleep(hours(slot.number()));
+                                }))));
+
+        final Rule failing = on($.Matter.added, wish -> {
+                    note(wish.text());
+                    undo(() -> db.get($.Slot, "missing"));
+                    sleep(days(9));
+                })
+                .cancelOn($.Matter.added)
+                .retry(Retry.never());
+    }
+
+    @Test
+    void aScopeThrowsIfItsBodyHadRefusedBeforeItWasStopped() {
+        open(SlowToUndo.class, "").after(days(1)).then(noted("sold out"));
+    }
+
+    @Test
+    void aStoppedScopeWaitsForItsOpenRowsAndKeepsThoseThatHaveCompleted() {
+        rehearse(SlowToUndo.class)
+                .afterCrashAtEveryStep()
+                .given($.Slot, new Slot("quick", 0))
+                .given($.Slot, new Slot("slow", 9))
+                .when($.Matter.started, signal(""))
+                .after(days(1))
+                .then(noted("slow released", "finished false"));
+    }
+
+    @Test
+    void aNewRunWaitsForTheOperatorIfTheCompensationHasFailed() {
+        rehearse(SlowToUndo.class)
+                .afterCrashAtEveryStep()
+                .when($.Matter.added, signal("a"))
+                .when($.Matter.added, signal("b"))
+                .after(days(1))
+                .then(noted("a"))
+                .thenFails("KON-5107");
     }
 
     static final class Replacing implements Business {

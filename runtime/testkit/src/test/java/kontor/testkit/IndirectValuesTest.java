@@ -2,6 +2,7 @@ package kontor.testkit;
 
 import static kontor.sdk.Do.about;
 import static kontor.sdk.Do.all;
+import static kontor.sdk.Do.continueAs;
 import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.each;
@@ -9,8 +10,10 @@ import static kontor.sdk.Do.in;
 import static kontor.sdk.Do.minutes;
 import static kontor.sdk.Do.next;
 import static kontor.sdk.Do.on;
+import static kontor.sdk.Do.scope;
 import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.sleep;
+import static kontor.sdk.Do.step;
 import static kontor.sdk.Do.where;
 import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.sdk.Business;
@@ -122,6 +126,25 @@ class IndirectValuesTest {
             storeLater(count);
         });
 
+        final Rule inAnArray = on($.Tally.postponed, _ -> {
+            long[] total = {0};
+            db.list($.Order).forEach(order -> total[0] += order.amount());
+            storeLater(total[0]);
+        });
+
+        final Rule inAnAtomic = on($.Tally.attempted, _ -> {
+            var total = new AtomicLong();
+            db.list($.Order).forEach(order -> total.addAndGet(order.amount()));
+            storeLater(total.get());
+        });
+
+        final Rule asking = on(
+                $.Tally.regretted,
+                _ -> storeLater(send($.Tally.take, new Take("b", 0)).count()));
+        final Rule answering = on($.Tally.take, _ -> new Taken(db.count($.Order)));
+        final Rule sending = on($.Tally.refused, _ -> send($.Tally.sweep, of(sum())));
+        final Rule receiving = on($.Tally.sweep, total -> storeLater(total.number()));
+
         final Rule inABranch = on(
                 $.Tally.wondered,
                 _ -> storeLater(all(List.of("s"), Long.class, _ -> sum()).getFirst()));
@@ -137,6 +160,10 @@ class IndirectValuesTest {
             order(hit);
             store(sum());
         });
+        final Rule removing = on($.Tally.echoedLate, hit -> {
+            db.delete($.Order, hit.tally());
+            store(sum());
+        });
         final Rule onlyOrdering = on($.Tally.housed, IndirectValuesTest::order);
 
         private static void storeLater(long total) {
@@ -148,7 +175,16 @@ class IndirectValuesTest {
     static Stream<Event<Hit>> late() {
         return Stream.concat(
                 summing(),
-                Stream.of($.Tally.listened, $.Tally.raced, $.Tally.dozed, $.Tally.wondered, $.Tally.claimed));
+                Stream.of(
+                        $.Tally.listened,
+                        $.Tally.raced,
+                        $.Tally.dozed,
+                        $.Tally.wondered,
+                        $.Tally.claimed,
+                        $.Tally.postponed,
+                        $.Tally.attempted,
+                        $.Tally.regretted,
+                        $.Tally.refused));
     }
 
     private static Rehearsal counted(Event<Hit> verb) {
@@ -177,6 +213,16 @@ class IndirectValuesTest {
                 .thenNothingFails();
     }
 
+    @Test
+    void anOutdatedTotalDoesNotOverwriteANewerOneThatHasChangedNothing() {
+        var rehearsal = rehearse(Late.class)
+                .given($.Slot, new Slot("s", 0))
+                .when($.Tally.housed, new Hit("b", "", 1))
+                .when($.Tally.hit, of(1))
+                .when($.Tally.echoedLate, new Hit("b", "", 1));
+        expect(rehearsal.after(minutes(1)), 0).thenFails("KON-2420");
+    }
+
     @KontorEdition(2)
     static final class Numbering implements Business {
         final Rule beforeItsOwnRow = on($.Tally.hit, hit -> {
@@ -184,6 +230,126 @@ class IndirectValuesTest {
             order(hit);
             store(before + 1);
         });
+    }
+
+    @KontorEdition(2)
+    static final class Innocent implements Business {
+        final Rule withAnEffect = on($.Tally.hit, hit -> {
+            order(hit);
+            long total = sum();
+            step("mail", _ -> {});
+            store(total);
+        });
+
+        final Rule sending = on($.Tally.echoed, hit -> {
+            order(new Hit(hit.other(), "", 1));
+            send($.Tally.sweep, of(sum()));
+        });
+        final Rule receiving = on($.Tally.sweep, total -> store(total.number()));
+
+        final Rule inTwoPlaces = on($.Tally.gathered, _ -> {
+            db.upsert($.Slot, "total", $.Slot.number.to(sum()));
+            sleep(minutes(1));
+            store(stored() + 1);
+        });
+
+        final Rule reporting = on($.Tally.raced, _ -> {
+            long before = stored();
+            for (int part = 1; part <= 3; part++) {
+                send($.Tally.sweep, of(before + part));
+            }
+        });
+
+        final Rule beginning = on($.Tally.dozed, _ -> continueAs($.Tally.claimed, of(stored())));
+        final Rule continuing = on($.Tally.claimed, hit -> {
+            store(hit.number() + 1);
+            sleep(minutes(1));
+            if (hit.number() < 19) {
+                continueAs($.Tally.claimed, of(hit.number() + 1));
+            }
+        });
+
+        final Rule inAScope = on($.Tally.listened, _ -> {
+            if (stored() == 0) {
+                scope(minutes(1), () -> store(1));
+                store(2);
+            }
+        });
+
+        final Rule other = on($.Tally.toggled, hit -> {
+            order(hit);
+            db.update($.Slot, "s", $.Slot.number.plus(hit.number()));
+        });
+    }
+
+    private static Rehearsal innocent() {
+        return rehearse(Innocent.class).given($.Slot, new Slot("s", 0));
+    }
+
+    @Test
+    void theTotalThatIsUpToDateIsStoredInEveryOrder() {
+        expect(innocent().whenAll($.Tally.hit, hits().subList(0, 4)).inManyOrders(30), 4);
+    }
+
+    @Test
+    void totalsThatAreSentInTheirOrderAreAllStored() {
+        var burst = hits().subList(0, 4).stream()
+                .map(hit -> new Hit("a", hit.tally(), 1))
+                .toList();
+        expect(innocent().whenAll($.Tally.echoed, burst).inManyOrders(20).thenNothingFails(), 4);
+    }
+
+    @Test
+    void aWriteFromANewReadIsNoTotalAlthoughAnotherWriteOfItsFieldIs() {
+        expect(
+                changed(innocent().when($.Tally.gathered, of(1)))
+                        .after(minutes(1))
+                        .thenNothingFails(),
+                101);
+    }
+
+    @Test
+    void aWorkflowDoesNotConflictWithItself() {
+        expect(innocent().when($.Tally.raced, of(1)).thenNothingFails(), 3);
+        expect(innocent().when($.Tally.dozed, of(1)).after(minutes(30)).thenNothingFails(), 20);
+        expect(innocent().when($.Tally.listened, of(1)).thenNothingFails(), 2);
+    }
+
+    @Test
+    void aLongChainDoesNotOverwriteTheChangeOfAnotherRun() {
+        expect(changed(innocent().when($.Tally.dozed, of(1)).after(minutes(18))).after(minutes(1)), 119)
+                .thenFails("KON-2420");
+    }
+
+    @KontorEdition(2)
+    static final class Modifying implements Business {
+        final Rule fromAnEarlierRead = on($.Tally.hit, _ -> {
+            long before = stored();
+            sleep(minutes(1));
+            db.modify($.Slot, "s", slot -> new Slot(slot.id(), before + 1));
+        });
+
+        final Rule throughAnArray = on($.Tally.echoed, _ -> {
+            long[] before = {0};
+            before[0] += stored();
+            sleep(minutes(1));
+            assertThat(stored()).isNotNegative();
+            store(before[0] + 1);
+        });
+
+        final Rule sending = on($.Tally.gathered, _ -> send($.Tally.sweep, of(stored() + 1), in(minutes(1))));
+        final Rule receiving =
+                on($.Tally.sweep, hit -> db.modify($.Slot, "s", slot -> new Slot(slot.id(), hit.number())));
+    }
+
+    @ParameterizedTest
+    @MethodSource("summing")
+    void theSecondOfTwoEqualResultsIsALostUpdateToo(Event<Hit> verb) {
+        rehearse(Modifying.class)
+                .given($.Slot, new Slot("s", 0))
+                .whenAll(verb, hits().subList(0, 2))
+                .after(minutes(1))
+                .thenFails("KON-2420");
     }
 
     @Test

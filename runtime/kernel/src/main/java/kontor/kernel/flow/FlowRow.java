@@ -63,7 +63,8 @@ public sealed interface FlowRow
      * @param number rises with each such run of the shard
      * @param failedAt when it has failed; null while it is open
      * @param cancelledAt when a message has cancelled it; null if none has
-     * @param inherited the further types that would have cancelled the run which it continues
+     * @param inherited the types that would have cancelled the run which it continues
+     * @param owesUndo whether it has failed before its compensations were done
      */
     @ApiStatus.Internal
     record Cancellable(
@@ -78,7 +79,8 @@ public sealed interface FlowRow
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             Instant cancelledAt,
 
-            List<String> inherited)
+            List<String> inherited,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean owesUndo)
             implements FlowRow {
         @Override
         public String name() {
@@ -86,7 +88,12 @@ public sealed interface FlowRow
         }
 
         public Cancellable at(@Nullable Instant failure, @Nullable Instant cancellation) {
-            return new Cancellable(run, rule, subject, number, failure, cancellation, inherited);
+            return new Cancellable(run, rule, subject, number, failure, cancellation, inherited, owesUndo);
+        }
+
+        /** A cancellation stays in force until the compensations are done. */
+        public Cancellable failed(@Nullable Instant at, boolean hasUndos) {
+            return new Cancellable(run, rule, subject, number, at, hasUndos ? cancelledAt : null, inherited, hasUndos);
         }
     }
 

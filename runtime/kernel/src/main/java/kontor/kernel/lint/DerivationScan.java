@@ -2,6 +2,7 @@ package kontor.kernel.lint;
 
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
+import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
@@ -20,6 +21,8 @@ import java.lang.classfile.instruction.LookupSwitchInstruction;
 import java.lang.classfile.instruction.MonitorInstruction;
 import java.lang.classfile.instruction.NewMultiArrayInstruction;
 import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.NewPrimitiveArrayInstruction;
+import java.lang.classfile.instruction.NewReferenceArrayInstruction;
 import java.lang.classfile.instruction.OperatorInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.classfile.instruction.StackInstruction;
@@ -51,8 +54,10 @@ import kontor.kernel.lint.Origins.Lambda;
 import kontor.kernel.lint.Origins.NounWord;
 import kontor.kernel.lint.Origins.Origin;
 import kontor.kernel.lint.Origins.Variable;
+import kontor.kernel.lint.Origins.VerbWord;
 import kontor.kernel.model.DerivedFields;
 import kontor.sdk.words.Field;
+import kontor.sdk.words.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +91,9 @@ final class DerivationScan {
     /** Takes the rule's own method first. */
     static DerivedFields of(List<Method> methods, Wires wires) {
         var scan = new DerivationScan(methods, wires);
-        methods.stream().limit(1).forEach(rule -> scan.passed(List.of(scan.follow(rule, List.of(), MESSAGE))));
+        methods.stream()
+                .limit(1)
+                .forEach(rule -> scan.passed(DerivedFields.ANSWER, List.of(scan.follow(rule, List.of(), MESSAGE))));
         return scan.derivations.found();
     }
 
@@ -168,7 +175,11 @@ final class DerivationScan {
             return Origins.union(List.of(lambdas(aged(arguments), MESSAGE), MESSAGE));
         }
         if (SdkCalls.sendsVerb(call)) {
-            passed(arguments);
+            var verbs = in(arguments, VerbWord.class).toList();
+            if (verbs.isEmpty()) {
+                passed(DerivedFields.ANY_VERB, arguments);
+            }
+            verbs.stream().filter(word -> !word.isBuiltIn()).forEach(word -> passed(word.verb(), arguments));
             aged(arguments);
             return SdkCalls.waitsForRuns(call) ? MESSAGE : Set.of();
         }
@@ -185,7 +196,9 @@ final class DerivationScan {
         }
         var result = Origins.union(List.of(all, lambdas(arguments, all)));
         if (call.owner().startsWith("java/util/") && COMBINING.contains(call.name())) {
-            result = withTotals(result, result);
+            result = withTotals(result, result, Data.TOTAL);
+        } else if (call.owner().startsWith("java/util/stream/") && call.name().startsWith("to")) {
+            result = withTotals(result, result, Data.COLLECTED);
         }
         if (FILLING.matcher(call.name()).matches() && !arguments.isEmpty()) {
             fill(arguments.getFirst(), result);
@@ -201,12 +214,12 @@ final class DerivationScan {
     }
 
     /** Returns a value that also is a total of the entities among some rows. */
-    private Set<Origin> withTotals(Set<Origin> value, Set<Origin> rows) {
+    private Set<Origin> withTotals(Set<Origin> value, Set<Origin> rows, String kind) {
         return Stream.concat(
                         value.stream(),
                         in(List.of(dataIn(List.of(rows))), Data.class)
                                 .filter(data -> data.noun() != null && !data.isTotal())
-                                .map(data -> new Data(data.noun(), Data.TOTAL, data.age())))
+                                .map(data -> new Data(data.noun(), kind, data.age())))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
@@ -223,7 +236,8 @@ final class DerivationScan {
                 .orElse(entity.contains(Data.PART_OF_MESSAGE) ? Age.EARLIER : Age.FRESH);
         return Stream.concat(
                         Stream.of(new Data(noun, name, age)),
-                        in(List.of(entity), Data.class).filter(Data::isTotal))
+                        in(List.of(entity), Data.class)
+                                .filter(data -> data.isTotal() && !Data.COLLECTED.equals(data.field())))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
@@ -251,7 +265,7 @@ final class DerivationScan {
             return Set.of(new Data(noun, null, Age.FRESH));
         } else if (noun != null && SdkCalls.READS.contains(call.name())) {
             var rows = read(noun);
-            return call.name().equals("first") ? withTotals(rows, rows) : rows;
+            return call.name().equals("first") ? withTotals(rows, rows, Data.TOTAL) : rows;
         } else if (SdkCalls.AGGREGATES.contains(call.name())) {
             return Stream.concat(
                             Stream.ofNullable(noun),
@@ -278,11 +292,17 @@ final class DerivationScan {
     }
 
     private void written(String noun, String field, List<Set<Origin>> value, boolean isWhole) {
-        derivations.written(noun, field, in(List.of(dataIn(value)), Data.class).toList(), isWhole);
+        derivations.written(noun, field, dataOf(value), isWhole);
     }
 
-    private void passed(List<Set<Origin>> value) {
-        derivations.passed(in(List.of(dataIn(value)), Data.class).toList());
+    private void passed(String verb, List<Set<Origin>> value) {
+        derivations.passed(verb, dataOf(value));
+    }
+
+    private List<Data> dataOf(List<Set<Origin>> value) {
+        var filled = in(value, Container.class).collect(Collectors.<Origin>toSet());
+        return in(List.of(withTotals(dataIn(value), filled, Data.COLLECTED)), Data.class)
+                .toList();
     }
 
     private Set<Origin> aggregate(String noun) {
@@ -336,14 +356,13 @@ final class DerivationScan {
                 case IncrementInstruction increment -> count(increment.slot(), origins.load(increment.slot()));
                 case ConstantInstruction load ->
                     origins.push(Set.of(), load.typeKind().slotSize());
-                case NewObjectInstruction creation -> {
-                    contents.remove(new Container(creation));
-                    origins.push(Set.of(new Container(creation)), 1);
-                }
+                case NewObjectInstruction creation -> create(creation, 0);
+                case NewPrimitiveArrayInstruction creation -> create(creation, 1);
+                case NewReferenceArrayInstruction creation -> create(creation, 1);
                 case NewMultiArrayInstruction array -> replace(array.dimensions(), 1);
                 case ArrayLoadInstruction load -> replace(2, load.typeKind().slotSize());
                 case ArrayStoreInstruction store ->
-                    origins.fillTop(origins.pop(2 + store.typeKind().slotSize()));
+                    storeElement(store.typeKind().slotSize());
                 case ConvertInstruction convert ->
                     replace(convert.fromType().slotSize(), convert.toType().slotSize());
                 case OperatorInstruction operator -> operate(operator);
@@ -378,7 +397,29 @@ final class DerivationScan {
 
         /** A variable that grows may count any of the rows that the method has. */
         private void count(int slot, Set<Origin> value) {
-            origins.store(slot, withTotals(value, Origins.union(origins.variables())));
+            origins.store(slot, grown(value));
+        }
+
+        private Set<Origin> grown(Set<Origin> value) {
+            return withTotals(value, Origins.union(origins.variables()), Data.TOTAL);
+        }
+
+        private void create(Instruction creation, int words) {
+            origins.pop(words);
+            contents.remove(new Container(creation));
+            origins.push(Set.of(new Container(creation)), 1);
+        }
+
+        /** An array that is being initialised stays on the stack. An element that is computed from its array grows like a variable. */
+        private void storeElement(int words) {
+            var value = origins.pop(words);
+            origins.pop(1);
+            var array = origins.pop(1);
+            if (in(List.of(array), Variable.class).findAny().isEmpty() && origins.hasOnTop(array)) {
+                origins.fillTop(value);
+            } else {
+                fill(array, in(List.of(array), Container.class).anyMatch(value::contains) ? grown(value) : value);
+            }
         }
 
         private void replace(int taken, int left) {
@@ -427,6 +468,9 @@ final class DerivationScan {
             if (wires.noun(load.type().stringValue().replaceAll("^L|;$", "")) instanceof String noun) {
                 return Set.of(new NounWord(noun));
             }
+            if (wires.word(load) instanceof Verb<?> word) {
+                return Set.of(new VerbWord(word.name(), word.payload().getName().startsWith("kontor.sdk.")));
+            }
             if (wires.word(load) instanceof Field<?, ?> word) {
                 return Set.of(new FieldWord(word.noun().name(), word.name()));
             }
@@ -446,6 +490,9 @@ final class DerivationScan {
             var result = call(MethodKey.of(invoke), arguments, Set.of());
             if (invoke.name().equalsString("<init>")) {
                 origins.fillTop(result);
+            } else if (invoke.owner().asInternalName().startsWith("java/util/concurrent/atomic/")
+                    && invoke.name().stringValue().matches("(?i).*(add|increment|accumulate|update).*")) {
+                fill(arguments.getFirst(), grown(result));
             } else if (invoke.owner().asInternalName().matches("java/math/.*|java/lang/(Math|Long|Integer)")) {
                 result = Origins.union(
                         List.of(result, in(arguments, Variable.class).collect(Collectors.toSet())));

@@ -1,5 +1,6 @@
 package kontor.kernel.lint;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -53,12 +54,14 @@ final class Derivations {
     }
 
     /** Notes the payload of a message, or the rule's answer. */
-    void passed(List<Data> value) {
+    void passed(String verb, List<Data> value) {
         for (var data : value) {
             var name = data.noun() == null
                     ? DerivedFields.RELAYED
-                    : data.noun() + (data.field() == null ? "" : "." + data.field());
-            found.passed().merge(name, isOnlyEarlier(data, value), Boolean::logicalOr);
+                    : data.noun() + (data.field() == null ? "" : "." + (data.isTotal() ? Data.TOTAL : data.field()));
+            found.passed()
+                    .computeIfAbsent(verb, _ -> new HashMap<>())
+                    .merge(name, isOnlyEarlier(data, value), Boolean::logicalOr);
         }
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import kontor.kernel.model.DerivedFields;
 import org.jspecify.annotations.Nullable;
 
 /** Where the values in the variables and on the stack of one method may come from. The stack has an entry for each word. */
@@ -34,14 +35,17 @@ final class Origins {
      */
     record Data(@Nullable String noun, @Nullable String field, Age age) implements Origin {
         /** The fields of values that were computed from many rows, by the run or by one of its branches. */
-        static final String TOTAL = "#total";
+        static final String TOTAL = DerivedFields.TOTAL;
 
         static final String TOTAL_OF_BRANCH = "#branch";
+
+        /** That of a collection which was made from many rows. It is a total, but its elements are none. */
+        static final String COLLECTED = "#collected";
 
         static final Data PART_OF_MESSAGE = new Data(null, "#part", Age.EARLIER);
 
         boolean isTotal() {
-            return TOTAL.equals(field) || TOTAL_OF_BRANCH.equals(field);
+            return TOTAL.equals(field) || TOTAL_OF_BRANCH.equals(field) || COLLECTED.equals(field);
         }
 
         Data at(Age other) {
@@ -61,6 +65,8 @@ final class Origins {
     record Container(Instruction creation) implements Origin {}
 
     record NounWord(String noun) implements Origin {}
+
+    record VerbWord(String verb, boolean isBuiltIn) implements Origin {}
 
     record FieldWord(String noun, String field) implements Origin {}
 
@@ -82,7 +88,7 @@ final class Origins {
                         new Lambda(
                                 bodies,
                                 captured.stream().map(one -> map(one, change)).toList());
-                    case NounWord _, FieldWord _, Container _, Variable _ -> origin;
+                    case NounWord _, VerbWord _, FieldWord _, Container _, Variable _ -> origin;
                 })
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -130,6 +136,10 @@ final class Origins {
 
     void swap() {
         Collections.reverse(top(2));
+    }
+
+    boolean hasOnTop(Set<Origin> value) {
+        return top(1).contains(value);
     }
 
     /** Adds to the object or array that was duplicated before it was filled. */

@@ -130,6 +130,7 @@ public final class KernelRun implements Run {
         this.host = host;
         this.steps = new Steps(ticket, rule, code, host, trial);
 
+        JointUndoSteps.awaitStoppedInCompensation(steps);
         this.messages = new MessageSteps(ticket, rule, host, steps);
         var reserved = new ReservedReads(ticket, host, steps);
         steps.beforeEachRead(reserved::beforeRead);

@@ -252,6 +252,18 @@ public enum StepKind {
         return BY_WORD.getOrDefault(step.target().split(" ", 2)[0], UNKNOWN);
     }
 
+    /** Whether the step waits for a command, for branches or for rows. */
+    @ApiStatus.Internal
+    public boolean waitsForRuns() {
+        return this == ASK || this == EACH || this == ALL || this == FIRST;
+    }
+
+    /** Whether the step lists or aggregates rows. */
+    @ApiStatus.Internal
+    public boolean isQuery() {
+        return this == COUNT || (request == Request.QUERY && this != SEARCH);
+    }
+
     /** Whether the step registers a compensation. */
     @ApiStatus.Internal
     public boolean registersUndo() {

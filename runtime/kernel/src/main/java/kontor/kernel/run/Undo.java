@@ -33,6 +33,9 @@ public final class Undo {
 
     private static final String STARTS = "starts";
 
+    /** In the marker of a cancelled run, the branches or rows that it has stopped, and that no registration covers. */
+    static final String STOPPED = "stopped";
+
     // After a change of code, it is unknown what the compensations would reverse.
     private static final Set<String> CODE_CHANGED =
             Code.ids(Code.REPLAY_DIFFERS, Code.CHANGED_DURING_STEP, Code.STEP_APPLIED_DIFFERENTLY);
@@ -121,8 +124,15 @@ public final class Undo {
     /** Returns the number of compensations that a run has registered and not finished. */
     public static int pending(List<StepRecord> steps) {
         return (int) unreversed(steps).stream()
-                .filter(step -> StepKind.of(step).registersUndo())
-                .count();
+                        .filter(step -> StepKind.of(step).registersUndo())
+                        .count()
+                + (steps.stream().anyMatch(Undo::awaitsStopped) ? 1 : 0);
+    }
+
+    /** Whether a step is the marker of a compensation that begins by waiting for stopped branches or rows. */
+    @ApiStatus.Internal
+    public static boolean awaitsStopped(StepRecord step) {
+        return StepKind.UNDOING.is(step) && step.request().has(STOPPED);
     }
 
     @ApiStatus.Internal

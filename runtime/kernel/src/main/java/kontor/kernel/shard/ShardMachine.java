@@ -294,7 +294,7 @@ public final class ShardMachine {
         var places = new RecoveredEvents(order, turns, events);
         places.begin(snapshot.flow(), all, out);
         RecoveryOrder.visit(all, order::keyOf, run -> order.isTurnTaken(run.rule(), run.subject()), run -> {
-            cancellable.placeBefore(run);
+            cancellable.placeBefore(run, out);
             if (!places.reach(run)) {
                 return;
             }

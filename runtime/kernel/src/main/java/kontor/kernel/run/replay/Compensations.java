@@ -2,6 +2,8 @@ package kontor.kernel.run.replay;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import kontor.kernel.run.JointUndo;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Undo;
@@ -15,6 +17,7 @@ public final class Compensations {
     private final List<Task> registered = new ArrayList<>();
     private final List<Task> carried = new ArrayList<>();
     private final List<StepRecord> steps;
+    private Consumer<JointUndo> awaitStopped = _ -> {};
     private boolean begun;
 
     /** Looks for the marker among the run's own steps, and among its parents' if an {@code undo} has started it. */
@@ -82,6 +85,11 @@ public final class Compensations {
         carried.add(compensation);
     }
 
+    /** Sets how the compensation of a cancelled run waits for the branches or rows that its marker names. */
+    public void awaitStoppedWith(Consumer<JointUndo> action) {
+        awaitStopped = action;
+    }
+
     /** Registers the carried compensations at the point that the body has reached. */
     public void placeCarried() {
         registered.addAll(carried);
@@ -104,6 +112,9 @@ public final class Compensations {
 
     /** Runs the compensations in reverse order, and reports the beginning of each. */
     void runAll(Runnable beforeEach) throws Exception {
+        if (JointUndo.stoppedIn(marker()) instanceof JointUndo stopped) {
+            awaitStopped.accept(stopped);
+        }
         for (var one : registered.reversed()) {
             beforeEach.run();
             one.run();

@@ -127,6 +127,15 @@ public final class EachLevels {
         return level == levels.size() ? ticket.run().id() : levels.get(level).parent();
     }
 
+    /** Returns the run that has taken a step: this one, or one of its parents. */
+    public String runAt(int step) {
+        return levels.stream()
+                .filter(one -> step < one.step())
+                .map(EachPage::parent)
+                .findFirst()
+                .orElse(ticket.run().id());
+    }
+
     /** Whether the {@code each} at this step is the one whose row comes next. */
     public boolean isNext(int step) {
         return level < levels.size() && levels.get(level).step() == step;

@@ -103,6 +103,7 @@ public final class RunJournal {
     private int lastEffect = -1;
     private int effectBeforeCurrent = -1;
     private int lastDiscardedCall = -1;
+    private int lastDelegation = -1;
     private int records;
     private long unrecordedBytes;
     private int next;
@@ -254,6 +255,7 @@ public final class RunJournal {
         advance(kind != StepKind.UNDO);
         effectBeforeCurrent = lastEffect;
         lastEffect = kind.mayBeTakenAgain() ? lastEffect : index;
+        lastDelegation = kind.waitsForRuns() ? index : lastDelegation;
         this.kind = kind;
         this.target = target;
         this.request = request;
@@ -425,7 +427,17 @@ public final class RunJournal {
         return step > effectBeforeCurrent;
     }
 
-    /** The same before the next step has begun. */
+    /** Whether the run has waited for a command, for branches or for rows after a step. */
+    public boolean hasDelegatedSince(int step) {
+        return lastDelegation > step;
+    }
+
+    /** Whether the next step is new, and may be carried out. */
+    public boolean isAtEnd() {
+        return recorded.get(next) == null && host.hasStore();
+    }
+
+    /** Like {@link #hasOnlyReadSince}, before the next step has begun. */
     public boolean isFollowedOnlyByReads(int step) {
         return step > lastEffect;
     }

@@ -340,9 +340,9 @@ public final class Steps {
     /** A read of many rows. */
     public JsonNode query(StepKind kind, NounModel noun, JsonNode request, Supplier<Outcome> action) {
         var startedAt = journal.nextStartedAt();
-        var answer = read(kind, noun.name(), request, _ -> action.get());
-        afterQuery.accept(new Query(noun.name(), request, journal.index(), startedAt, answer, action));
-        return Values.done(answer);
+        var answer = Values.done(read(kind, noun.name(), request, _ -> action.get()));
+        afterQuery.accept(new Query(runId(), journal.index(), kind, noun.name(), request, startedAt, answer));
+        return answer;
     }
 
     /** A step that commits together with its record, and with that of the reads before it. */

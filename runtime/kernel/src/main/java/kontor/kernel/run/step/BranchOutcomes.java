@@ -100,6 +100,10 @@ final class BranchOutcomes {
                 .orElse(null);
     }
 
+    List<String> runs() {
+        return ended.values().stream().map(Ended::run).toList();
+    }
+
     /** Returns the items whose branches may have been under way when the step ended. */
     List<Integer> stopped() {
         return IntStream.range(0, Math.min(plan.count(), ended.size() + plan.atOnce()))
@@ -160,6 +164,13 @@ final class BranchOutcomes {
                     ? failure()
                     : error.thrown();
         }
+    }
+
+    /** Throws for the body of a scope that had refused or failed, and was still compensating when it was stopped. */
+    void requireLateBody(String run) {
+        ended.clear();
+        readAgain(new Ended(0, run, Outcome.CANCELLED));
+        requireEnoughOrCancelled();
     }
 
     private boolean isBodyCancelled() {

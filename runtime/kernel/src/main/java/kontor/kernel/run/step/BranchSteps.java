@@ -119,11 +119,11 @@ public final class BranchSteps {
         try {
             outcomes.requireEnoughOrCancelled();
         } catch (KontorException error) {
-            StoppedBody.takeAllMessages(step, host, steps);
+            StoppedBody.takeMessages(step, host, steps);
             throw error;
         }
-        if (outcomes.result(0) == null) {
-            StoppedBody.takeMessages(step, host, steps);
+        if (outcomes.result(0) == null && StoppedBody.takeMessages(step, host, steps) instanceof String thrown) {
+            outcomes.requireLateBody(thrown);
         }
         var _ = value(outcomes.result(0), Void.class, form);
         return outcomes.result(0) != null;
@@ -177,10 +177,10 @@ public final class BranchSteps {
         var request = request(call);
         var plan = BranchPlan.of(call.kind(), request);
         var summary = await(call, request, plan);
-        if (call.typeOf(0) != Void.class && journal.recordedAt(step) instanceof StepRecord recorded) {
-            writes.branched(recorded);
-        }
         var outcomes = new BranchOutcomes(call, plan, summary, answers, host, steps);
+        if (call.typeOf(0) != Void.class) {
+            writes.branched(outcomes.runs());
+        }
         if (plan.others() == BranchPlan.Others.STOPPED_WITH_COMMANDS) {
             if (outcomes.stopped().contains(0)) {
                 JointUndoSteps.awaitBody(step, steps);

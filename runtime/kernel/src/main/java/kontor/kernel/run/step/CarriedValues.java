@@ -1,260 +1,158 @@
 package kontor.kernel.run.step;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kontor.kernel.entity.CommittedEntity;
+import kontor.kernel.entity.EntityCommand.Expect;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.DerivedFields;
-import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Translation;
 import kontor.kernel.model.VerbModel;
-import kontor.kernel.run.RunHost;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
-import kontor.kernel.run.WaitKey;
 import kontor.kernel.run.replay.Steps;
-import kontor.kernel.run.replay.StoreRefusal;
-import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.run.step.Senders.Sender;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a write against the read of another run, whose message or answer has carried the value. The message does not say what its sender has
- * read, so the write looks into the sender's recorded steps. It does so only if the code of both rules shows that the field may take this way.
+ * Checks a write against the read of another run, whose message or answer has carried the value. The changes that this reader has caused itself
+ * are no conflict, so it can send several values one after another.
  */
 final class CarriedValues {
-    /** The number of runs that one field is followed through, and of a run's last messages and answers that are looked at. */
-    private static final int MAX_RUNS = 16;
-
     private final RuleModel rule;
-    private final RunHost host;
     private final Steps steps;
-    private final Deque<Carrier> received = new ArrayDeque<>(0);
+    private final Senders senders;
 
-    /** A message that a run has sent, or the answer to it. Its id names the run and the step. */
-    private record Carrier(String message, boolean isAnswer) {}
+    /** What a write expects, and whether it is known already that the entity will refuse it. */
+    record Check(Premise premise, Expect expected, boolean isOutdated) {}
 
-    /** A run, and the step at which it has passed a value on. */
-    private record Sender(ActiveRun run, int step) {}
-
-    CarriedValues(RuleModel rule, RunHost host, Steps steps) {
+    CarriedValues(RuleModel rule, Steps steps, Senders senders) {
         this.rule = rule;
-        this.host = host;
         this.steps = steps;
-    }
-
-    /** Notes the outcome of a wait. */
-    void received(JsonNode found) {
-        ofWait(found).forEach(this::add);
-    }
-
-    /** Notes that the current step has got the answer to a command. */
-    void answered() {
-        add(new Carrier(steps.runId() + "." + steps.journal().index(), true));
-    }
-
-    private void add(Carrier carrier) {
-        received.addFirst(carrier);
-        if (received.size() > MAX_RUNS) {
-            received.removeLast();
-        }
-    }
-
-    private static Stream<Carrier> ofWait(JsonNode found) {
-        return WaitKey.isSentByRun(found)
-                ? Stream.of(new Carrier(found.path("id").asText(), false))
-                : Stream.empty();
-    }
-
-    private static Stream<Carrier> ofMessage(Message message) {
-        return message.source().equals(Message.RUNS) ? Stream.of(new Carrier(message.id(), false)) : Stream.empty();
-    }
-
-    /** Whether the run has got nothing from other runs. */
-    boolean isEmpty() {
-        return received.isEmpty() && !steps.message().source().equals(Message.RUNS);
+        this.senders = senders;
     }
 
     /** Returns nothing for a field whose value no run has read and sent. */
-    Optional<Premise> premiseOf(EntityKey entity, String field, WriteTarget target) {
-
-        var search = new Search(entity, field, target);
-        return !isEmpty() && search.isNeeded()
-                ? search.among(Stream.concat(received.stream(), ofMessage(steps.message())))
-                : Optional.empty();
-    }
-
-    private DerivedFields derivedBy(RuleModel one) {
-        return steps.code().analysis().derivedBy(one.name());
-    }
-
-    /** The search for the read of one field. */
-    private final class Search {
-        private final EntityKey entity;
-        private final String field;
-        private final WriteTarget target;
-
-        /** The names under which a sender may pass it on. */
-        private final List<String> names;
-
-        private int runs;
-
-        Search(EntityKey entity, String field, WriteTarget target) {
-            this.entity = entity;
-            this.field = field;
-            this.target = target;
-            var name = entity.noun().name() + "." + field;
-            var own = derivedBy(rule);
-            this.names = own.fromEarlier().contains(name)
-                    ? List.of(name, entity.noun().name())
-                    : own.carried().contains(name) ? List.of(name) : List.of();
-        }
-
-        boolean isNeeded() {
-            return !names.isEmpty() && steps.code().rules().stream().anyMatch(this::passes);
-        }
-
-        private boolean passes(RuleModel sender) {
-            return names.stream().anyMatch(derivedBy(sender).passed()::containsKey);
-        }
-
-        Optional<Premise> among(Stream<Carrier> carriers) {
-            for (var carrier : carriers.toList()) {
-                var found = runs++ < MAX_RUNS
-                        ? senderOf(carrier).map(this::in).orElseGet(this::withoutRecord)
-                        : Optional.<Premise>empty();
-                if (found.isPresent()) {
-                    return found;
-                }
-            }
+    Optional<Check> checkOf(WriteTarget target, String field) {
+        var names = namesOf(target.entity(), field);
+        if (names.isEmpty() || !senders.mayPass(names::contains)) {
             return Optional.empty();
         }
+        return senders.ofThisRun()
+                .flatMap(sender -> Stream.ofNullable(seenBy(sender, target.entity(), field, names))
+                        .map(state -> compare(target, field, sender, state)))
+                .findFirst()
+                .or(() -> withoutSender(target, field, names));
+    }
 
-        private Optional<Sender> senderOf(Carrier carrier) {
-            if (carrier.isAnswer()) {
-                return MessageRuns.withSteps(carrier.message(), host)
-                        .filter(one ->
-                                steps.code().rule(one.run().rule()) instanceof RuleModel known && known.answers())
-                        .findFirst()
-                        .map(run -> new Sender(run, Integer.MAX_VALUE));
-            }
-            var parts = carrier.message().split("\\.", -1);
-            int step =
-                    parts.length > 1 && parts[1].matches("\\d{1,9}") ? Integer.parseInt(parts[1]) : Integer.MAX_VALUE;
-            return StoreRefusal.await(host, host.store().parked(parts[0])).map(run -> new Sender(run, step));
-        }
+    private Check compare(WriteTarget target, String field, Sender sender, JsonNode state) {
+        var value = state.isNull()
+                ? null
+                : Json.of(
+                        Translation.value(target.entity().noun().shape(), state).get(field));
+        boolean isOutdated = target.hasChangedFrom(field, value, change -> senders.isWorkOf(sender.id(), change));
+        return check(target, field, sender.active().run().rule(), sender.id(), isOutdated);
+    }
 
-        /** After retention has deleted the sender, only the time of the message is left. */
-        private Optional<Premise> withoutRecord() {
-            var message = steps.message();
-            return message.cause() instanceof Cause cause
-                            && cause.rule() != null
-                            && steps.code().rule(cause.rule()) instanceof RuleModel sender
-                            && passes(sender)
-                    ? Optional.of(premise(
-                            cause.rule(), String.valueOf(cause.run()), target.hasChangedAfter(message.time(), field)))
-                    : Optional.empty();
+    /** Returns the names under which a sender may pass on what the rule writes into a field. */
+    private List<String> namesOf(EntityKey entity, String field) {
+        var name = entity.noun().name() + "." + field;
+        var own = senders.derivedBy(rule.name());
+        if (own.fromEarlier().contains(name)) {
+            return List.of(name, entity.noun().name());
         }
+        return own.carried().contains(name) ? List.of(name) : List.of();
+    }
 
-        private Optional<Premise> in(Sender sender) {
-            var run = sender.run().run();
-            if (!(steps.code().rule(run.rule()) instanceof RuleModel code)) {
-                return Optional.empty();
-            }
-            var passed = derivedBy(code).passed();
-            var before = sender.run().steps().stream()
-                    .filter(step -> step.index() < sender.step())
-                    .toList();
-            var states = passes(code) ? before.stream().flatMap(this::statesIn).toList() : List.<JsonNode>of();
-            if (!states.isEmpty()) {
-                boolean isEarlier = names.stream().anyMatch(name -> passed.getOrDefault(name, false));
-                return Optional.of(
-                        premise(run.rule(), run.id(), differsFrom(isEarlier ? states.getFirst() : states.getLast())));
-            }
-            return passes(code) || passed.containsKey(DerivedFields.RELAYED)
-                    ? inOwnMessage(sender.run())
-                            .or(() -> among(Stream.concat(
-                                    before.reversed().stream().flatMap(step -> carriersOf(run.id(), step)),
-                                    ofMessage(sender.run().message()))))
-                    : Optional.empty();
+    /** After retention has deleted the sender, only the time of its message is left. */
+    private Optional<Check> withoutSender(WriteTarget target, String field, List<String> names) {
+        var message = steps.message();
+        if (!(message.cause() instanceof Cause cause)
+                || cause.rule() == null
+                || cause.run() == null
+                || !message.source().equals(Message.RUNS)
+                || names.stream()
+                        .noneMatch(
+                                senders.derivedBy(cause.rule()).passedIn(steps.currentNameOf(message.type()))
+                                        ::containsKey)
+                || senders.load(cause.run()).findAny().isPresent()) {
+            return Optional.empty();
         }
+        var sender = cause.run();
+        var change = target.lastChangeAfter(message.time(), field, one -> senders.isWorkOf(sender, one));
+        return Optional.of(check(target, field, cause.rule(), sender, change.isPresent()));
+    }
 
-        /** The message of a write shows the entity as it was stored. */
-        private Optional<Premise> inOwnMessage(ActiveRun sender) {
-            var message = sender.message();
-            return message.source().equals(Message.DB)
-                            && steps.code().verb(message.type()) instanceof VerbModel verb
-                            && verb.shape().type() == entity.noun().shape().type()
-                            && message.data().path("id").asText().equals(entity.id())
-                    ? Optional.of(premise(sender.run().rule(), sender.run().id(), differsFrom(message.data())))
-                    : Optional.empty();
-        }
+    private static Check check(WriteTarget target, String field, String rule, String run, boolean isOutdated) {
+        return new Check(
+                new Premise(
+                        field,
+                        EarlierValues.GIVEN,
+                        rule + " had read it in run " + run + ", from which this run has its value"),
+                isOutdated ? target.unmet() : target.unchanged(field),
+                isOutdated);
+    }
 
-        private Stream<Carrier> carriersOf(String run, StepRecord step) {
-            if (StepKind.ASK.is(step)) {
-                return Stream.of(new Carrier(run + "." + step.index(), true));
-            }
-            return StepKind.NEXT.is(step) && step.outcome() instanceof Done(var found) ? ofWait(found) : Stream.empty();
+    /** Returns the entity as a sender has seen it, with JSON null if it did not exist; null if the sender is not the source of the value. */
+    private @Nullable JsonNode seenBy(Sender sender, EntityKey entity, String field, List<String> names) {
+        boolean passes = names.stream().anyMatch(sender.passed()::containsKey);
+        // A run in a chain that has stored the value itself is the source for its successor.
+        var states = sender.before().stream()
+                .filter(step -> passes || (sender.passed().containsKey(DerivedFields.RELAYED) && sets(step, field)))
+                .flatMap(step -> statesIn(step, entity))
+                .toList();
+        if (!states.isEmpty()) {
+            return names.stream().anyMatch(name -> sender.passed().getOrDefault(name, false))
+                    ? states.getFirst()
+                    : states.getLast();
         }
+        return passes && shows(sender.active().message(), entity)
+                ? sender.active().message().data()
+                : null;
+    }
 
-        /** Returns the entity as a step has seen it; JSON null if it did not exist. */
-        private Stream<JsonNode> statesIn(StepRecord step) {
-            if (!(step.outcome() instanceof Done(var answer))) {
-                return Stream.empty();
-            }
-            var target = step.target().split("/", 2);
-            if (StepKind.FIND.is(step) && answer.isNull() && isNoun(target[0]) && target[1].equals(entity.id())) {
-                return Stream.of(answer);
-            }
-            var states = switch (StepKind.of(step).answer()) {
-                case ENTITIES ->
-                    !isNoun(target[0])
-                            ? Stream.<JsonNode>empty()
-                            : answer.isArray() ? answer.valueStream() : Stream.of(answer);
-                case SCORED_ENTITIES ->
-                    answer.valueStream().filter(_ -> isNoun(target[0])).map(row -> row.path("state"));
-                case TRANSACTION ->
-                    CommittedEntity.in(answer).stream()
-                            .filter(one -> isNoun(one.noun()))
-                            .map(CommittedEntity::state);
-                default -> Stream.<JsonNode>empty();
-            };
-            return states.filter(state -> state.path("id").asText().equals(entity.id()));
-        }
+    private static boolean sets(StepRecord step, String field) {
+        return StepKind.of(step).hasEffect() && Json.text(step.request()).contains('"' + field + '"');
+    }
 
-        private boolean isNoun(String name) {
-            return steps.code().noun(name) instanceof NounModel noun
-                    && noun.name().equals(entity.noun().name());
-        }
+    /** The message of a write has the entity as it was stored. */
+    private boolean shows(Message message, EntityKey entity) {
+        return message.source().equals(Message.DB)
+                && steps.code().verb(message.type()) instanceof VerbModel verb
+                && verb.shape().type() == entity.noun().shape().type()
+                && message.data().path("id").asText().equals(entity.id());
+    }
 
-        /** An earlier write of this run has been checked itself. */
-        private boolean differsFrom(JsonNode state) {
-            var current = target.valueOf(field);
-            boolean isSame = state.isNull()
-                    ? current == null
-                    : current != null
-                            && Equivalence.test(
-                                    Json.of(Translation.value(entity.noun().shape(), state)
-                                            .get(field)),
-                                    current);
-            return !isSame
-                    && target.lastChange(List.of(field)).filter(target::isOwn).isEmpty();
+    private Stream<JsonNode> statesIn(StepRecord step, EntityKey entity) {
+        if (!(step.outcome() instanceof Done(var answer))) {
+            return Stream.empty();
         }
+        var target = step.target().split("/", 2);
+        boolean isOfNoun = is(target[0], entity);
+        if (StepKind.FIND.is(step) && answer.isNull() && isOfNoun && target[1].equals(entity.id())) {
+            return Stream.of(answer);
+        }
+        Stream<JsonNode> states = switch (StepKind.of(step).answer()) {
+            case ENTITIES -> (answer.isArray() ? answer.valueStream() : Stream.of(answer)).filter(_ -> isOfNoun);
+            case SCORED_ENTITIES -> answer.valueStream().filter(_ -> isOfNoun).map(row -> row.path("state"));
+            case TRANSACTION ->
+                CommittedEntity.in(answer).stream()
+                        .filter(one -> is(one.noun(), entity))
+                        .map(CommittedEntity::state);
+            default -> Stream.empty();
+        };
+        return states.filter(state -> state.path("id").asText().equals(entity.id()));
+    }
 
-        private Premise premise(String sender, String run, boolean isOutdated) {
-            return Premise.of(
-                    target,
-                    field,
-                    EarlierValues.GIVEN,
-                    sender + " had read it in run " + run + ", from which this run has its value",
-                    isOutdated);
-        }
+    private boolean is(String name, EntityKey entity) {
+        return steps.code().noun(name) instanceof NounModel noun
+                && noun.name().equals(entity.noun().name());
     }
 }

@@ -18,7 +18,6 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.StepKind;
-import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.replay.Values;
@@ -42,7 +41,7 @@ public final class CheckedWrites {
     private final ReservedReads reserved;
     private final ReadValues reads;
     private final Totals totals;
-    private final CarriedValues carried;
+    private final Senders senders;
     private final Conflicts conflicts;
     private final Supplier<TransactionSteps> transactions;
 
@@ -53,10 +52,18 @@ public final class CheckedWrites {
         this.reserved = reserved;
         this.earlier = new EarlierValues(rule, steps);
         this.reads = new ReadValues(rule, steps, earlier);
-        this.totals = new Totals(rule, steps, reserved);
-        this.carried = new CarriedValues(rule, host, steps);
+        this.senders = new Senders(host, steps);
+        this.totals = new Totals(
+                rule,
+                steps,
+                reads,
+                reserved,
+                senders,
+                (noun, query) -> query.kind() == StepKind.LIST || query.kind() == StepKind.COUNT
+                        ? entities.repeat(noun, query)
+                        : new QuerySteps(host, steps).repeat(noun, query));
         steps.afterEachQuery(totals::queried);
-        this.conflicts = new Conflicts(host, steps, reads, reserved, totals, carried);
+        this.conflicts = new Conflicts(rule, host, steps, reads, reserved, senders, totals);
         this.transactions = () -> new TransactionSteps(ticket, host, steps, entities, reads, reserved, conflicts);
     }
 
@@ -98,20 +105,20 @@ public final class CheckedWrites {
     /** Notes the outcome of a wait whose message the run uses. */
     public void waited(JsonNode found) {
         if (steps.has(Guarantee.NO_LOST_UPDATES)) {
-            carried.received(found);
+            senders.received(found);
         }
     }
 
     /** Notes that the current step has got the answer to a command. */
     public void answered() {
         if (steps.has(Guarantee.NO_LOST_UPDATES)) {
-            carried.answered();
+            senders.answered();
         }
     }
 
-    /** Notes the step of branches that have results. */
-    void branched(StepRecord call) {
-        totals.branched(call);
+    /** Notes the runs of branches that have results. */
+    void branched(List<String> runs) {
+        totals.branched(runs);
     }
 
     /** Adds to the result of a branch the values that its parent may write back. */
@@ -170,7 +177,13 @@ public final class CheckedWrites {
             entities.awaitUpgrade("db.tryUpdate");
             return new EntityCommand.Sequence(List.of(entities.require(noun, condition), update));
         };
-        var outcome = outcomeOf(StepKind.TRY_UPDATE, key, request, command, reads.of(key, update, List.of(condition)));
+        var outcome = outcomeOf(
+                StepKind.TRY_UPDATE,
+                key,
+                request,
+                command,
+                totals.areSetBy(key, update),
+                reads.of(key, update, List.of(condition)));
         return outcome instanceof Outcome.Refused refused && NOT_MET.contains(refused.code())
                 ? Json.of(null)
                 : written(key, update, outcome);
@@ -198,11 +211,13 @@ public final class CheckedWrites {
                                         : "the id '" + after.path("id").asText() + "'") + " for " + noun.name() + " '"
                                 + id + "'; expected the entity with its own id");
             }
-            Entities.difference(noun, before, entities.state(noun, after))
-                    .forEachEntry((field, value) -> request.addObject()
-                            .put("field", field)
-                            .put("kind", Json.wireName(Change.Kind.SET))
-                            .set("value", value));
+            var state = entities.state(noun, after);
+            var changes = Entities.difference(noun, before, state);
+            reads.indirectFields(noun).forEach(field -> changes.set(field, state.get(field)));
+            changes.forEachEntry((field, value) -> request.addObject()
+                    .put("field", field)
+                    .put("kind", Json.wireName(Change.Kind.SET))
+                    .set("value", value));
         });
         return request.isEmpty()
                 ? before
@@ -216,7 +231,10 @@ public final class CheckedWrites {
 
     private JsonNode write(
             StepKind kind, EntityKey entity, JsonNode request, EntityCommand command, @Nullable Expect expected) {
-        return written(entity, command, outcomeOf(kind, entity, request, () -> command, expected));
+        return written(
+                entity,
+                command,
+                outcomeOf(kind, entity, request, () -> command, totals.areSetBy(entity, command), expected));
     }
 
     private JsonNode written(EntityKey entity, EntityCommand command, Outcome outcome) {
@@ -231,8 +249,9 @@ public final class CheckedWrites {
             EntityKey entity,
             JsonNode request,
             Supplier<EntityCommand> command,
+            boolean setsTotal,
             @Nullable Expect expected) {
-        if (reserved.holds(entity)) {
+        if (setsTotal || reserved.holds(entity)) {
             return transactions.get().commitAlone(kind, entity, request, command, expected);
         }
         return steps.effect(kind, entity.target(), request, (step, hash) -> {

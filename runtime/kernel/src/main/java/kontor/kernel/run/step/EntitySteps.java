@@ -27,6 +27,7 @@ import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Ticket;
+import kontor.kernel.run.replay.Query;
 import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.replay.StoreRefusal;
 import kontor.kernel.run.replay.Values;
@@ -250,17 +251,18 @@ public final class EntitySteps {
 
     /** Lists entities; the one with which they have {@code enoughBytes} is the last. */
     public List<JsonNode> list(NounModel noun, Filter filter, List<Sort<?>> sort, int limit, long enoughBytes) {
-        var max = limit > 0 ? Math.min(limit, Limits.ROWS) : Limits.ROWS + 1;
+
         var request = Json.object().put("limit", limit);
         request.set("where", Filters.json(filter));
         request.set("sort", Json.of(sort));
-        var rows = steps.query(StepKind.LIST, noun, request, () -> readRows(noun, filter, sort, max, enoughBytes));
+        var rows = steps.query(StepKind.LIST, noun, request, () -> readRows(noun, filter, sort, limit, enoughBytes));
         var result = new ArrayList<JsonNode>();
         rows.forEach(result::add);
         return result;
     }
 
-    private Outcome readRows(NounModel own, Filter where, List<Sort<?>> order, int max, long enoughBytes) {
+    private Outcome readRows(NounModel own, Filter where, List<Sort<?>> order, int limit, long enoughBytes) {
+        var max = limit > 0 ? Math.min(limit, Limits.ROWS) : Limits.ROWS + 1;
         var noun = steps.newest(own);
         var filter = FilterTranslation.of(own, noun, where);
         host.queries(noun, filter);
@@ -301,5 +303,24 @@ public final class EntitySteps {
         var filter = FilterTranslation.of(own, noun, where);
         host.queries(noun, filter);
         return new Done(Json.of(StoreRefusal.await(host, host.store().count(noun.name(), filter))));
+    }
+
+    /** Asks the store a list or count once more, without a step. */
+    Outcome repeat(NounModel noun, Query query) {
+        var request = query.request();
+        if (query.kind() == StepKind.COUNT) {
+            return countRows(noun, Filters.parse(request, noun));
+        }
+        var sort = request.path("sort")
+                .valueStream()
+                .<Sort<?>>map(one -> new Sort<>(
+                        one.path("field").asText(), one.path("descending").asBoolean()))
+                .toList();
+        return readRows(
+                noun,
+                Filters.parse(request.path("where"), noun),
+                sort,
+                request.path("limit").asInt(),
+                OVER_LIMIT);
     }
 }

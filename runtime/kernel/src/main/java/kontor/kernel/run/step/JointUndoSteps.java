@@ -82,6 +82,11 @@ public final class JointUndoSteps {
         }
     }
 
+    /** Lets the compensation of a cancelled run begin by waiting for the branches or rows that no registration covers. */
+    public static void awaitStoppedInCompensation(Steps steps) {
+        steps.journal().compensations().awaitStoppedWith(stopped -> compensate(stopped, steps));
+    }
+
     private static void compensate(JointUndo branches, Steps steps) {
         var request = Json.object().put("step", branches.step());
         var summary = steps.suspend(

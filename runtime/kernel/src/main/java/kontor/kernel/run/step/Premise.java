@@ -1,16 +1,9 @@
 package kontor.kernel.run.step;
 
-import kontor.kernel.entity.EntityCommand.Expect;
-
 /**
- * What a write expects of a field whose new value does not come from the run's own read of the entity.
+ * The source of a field's new value, if that is not the run's own read of the entity.
  *
  * @param step the step from which the value comes, or {@link EarlierValues#GIVEN}
- * @param origin completes a sentence such as "the field was changed after …"
- * @param isOutdated whether it is known already that the field was changed since
+ * @param origin completes the sentence "the field was changed after …"
  */
-record Premise(String field, Expect expected, int step, String origin, boolean isOutdated) {
-    static Premise of(WriteTarget target, String field, int step, String origin, boolean isOutdated) {
-        return new Premise(field, isOutdated ? target.unmet() : target.unchanged(field), step, origin, isOutdated);
-    }
-}
+record Premise(String field, int step, String origin) {}

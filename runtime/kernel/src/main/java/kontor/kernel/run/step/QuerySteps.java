@@ -26,6 +26,7 @@ import kontor.kernel.port.Store.Figure;
 import kontor.kernel.port.Store.Scored;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.StepKind;
+import kontor.kernel.run.replay.Query;
 import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.replay.StoreRefusal;
 import kontor.kernel.run.replay.Values;
@@ -94,6 +95,20 @@ public final class QuerySteps {
                 text(group == null ? row.get("group") : Translation.value(group, row.get("group"))),
                 decimal(row.get("value")))));
         return figures;
+    }
+
+    /** Asks the store an aggregate once more, without a step. */
+    Outcome repeat(NounModel noun, Query query) {
+        var function = switch (query.kind()) {
+            case COUNT_BY -> Aggregation.Function.COUNT;
+            case MIN -> Aggregation.Function.MIN;
+            case MAX -> Aggregation.Function.MAX;
+            default -> Aggregation.Function.SUM;
+        };
+        var request = query.request();
+        var aggregation = new Aggregation(
+                function, request.path("field").textValue(), request.path("by").textValue());
+        return query(noun, Filters.parse(request.path("where"), noun), aggregation, MAX_GROUPS + 1);
     }
 
     private static void requireGroup(NounModel noun, String field) {

@@ -12,10 +12,12 @@ import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityCommand.Expect;
 import kontor.kernel.entity.EntityCommand.FieldChange;
 import kontor.kernel.model.DataUse;
+import kontor.kernel.model.DerivedFields;
 import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.Shape;
 import kontor.kernel.model.Translation;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.replay.Steps;
@@ -29,6 +31,9 @@ final class ReadValues {
     private final Steps steps;
     private final Map<EntityKey, Read> byEntity = new HashMap<>();
     private final EarlierValues earlier;
+
+    /** The step that has last written each noun. */
+    private final Map<String, Integer> written = HashMap.newHashMap(0);
 
     /** The step that has last listed each noun. */
     private final Map<String, Integer> listed = HashMap.newHashMap(0);
@@ -96,6 +101,9 @@ final class ReadValues {
     /** Notes the run's own write, with which a later one must not conflict. Its answer does not replace a read, whose values the rule may still use. */
     void written(EntityKey entity, EntityCommand command, JsonNode after) {
         earlier.written(entity, changes(entity.noun(), command));
+        if (steps.has(Guarantee.NO_LOST_UPDATES)) {
+            written.put(entity.noun().name(), steps.journal().index());
+        }
         var read = byEntity.isEmpty() ? null : byEntity.remove(entity);
         if (read == null || !read.isAsked()) {
             if (steps.has(Guarantee.NO_LOST_UPDATES) && after instanceof ObjectNode state) {
@@ -177,8 +185,34 @@ final class ReadValues {
         return withEarlier(entity, fields, lastRead(entity, fields));
     }
 
-    /** Returns the fields that a command sets, except those that its conditions protect. */
-    static Stream<String> untested(EntityKey entity, EntityCommand command, List<JsonNode> conditions) {
+    /** Returns the fields of an existing entity that a command would set, except those that its conditions protect. */
+    static Stream<String> overwritten(EntityKey entity, EntityCommand command) {
+        var parts = partsOf(command).toList();
+        if (isDeletion(command) || parts.stream().anyMatch(EntityCommand.Create.class::isInstance)) {
+            return Stream.empty();
+        }
+        var conditions = parts.stream()
+                .flatMap(part -> part instanceof EntityCommand.Require(var where) ? Stream.of(where) : Stream.empty())
+                .toList();
+        return untested(entity, command, conditions).filter(field -> !field.equals("id"));
+    }
+
+    private static Stream<EntityCommand> partsOf(EntityCommand command) {
+        return command instanceof EntityCommand.Sequence(var all)
+                ? all.stream().flatMap(ReadValues::partsOf)
+                : Stream.of(command);
+    }
+
+    boolean hasWrittenAfter(int step, String noun) {
+        return written.getOrDefault(noun, -1) > step;
+    }
+
+    /** Whether the rule has asked for an entity after a step. */
+    boolean hasReadAfter(int step, EntityKey entity) {
+        return byEntity.get(entity) instanceof Read read && read.isAsked() && read.step() > step;
+    }
+
+    private static Stream<String> untested(EntityKey entity, EntityCommand command, List<JsonNode> conditions) {
         Predicate<String> isTested = field -> conditions.stream().anyMatch(where -> where.findValue(field) != null);
         return setBy(entity, command).filter(field -> !isTested.test(field) && !isTested.test("version"));
     }
@@ -202,7 +236,7 @@ final class ReadValues {
 
     private boolean isNewerThan(int step, EntityKey entity) {
         var journal = steps.journal();
-        if (journal.recordedAt(journal.next()) != null || !journal.hasStore()) {
+        if (!journal.isAtEnd()) {
             return false;
         }
         var state = steps.current(entity.noun(), entity.id());
@@ -211,7 +245,24 @@ final class ReadValues {
                 || (state.createdAt() != null && state.createdAt().isAfter(listedAt));
     }
 
-    private boolean isDerived(NounModel noun, String field) {
+    boolean isFromLastRead(NounModel noun, String field) {
+        return steps.code().analysis().derivedBy(rule.name()).isFromLastRead(noun.name() + "." + field);
+    }
+
+    /** Returns the fields that {@code modify} may compute from something older than its own read. Their checks must not depend on whether they change. */
+    Stream<String> indirectFields(NounModel noun) {
+        var derived = steps.has(Guarantee.NO_LOST_UPDATES)
+                ? steps.code().analysis().derivedBy(rule.name())
+                : DerivedFields.NONE;
+        return noun.fields().stream().map(Shape.FieldShape::name).filter(field -> {
+            var name = noun.name() + "." + field;
+            return derived.fromEarlier().contains(name)
+                    || derived.carried().contains(name)
+                    || (derived.totals().containsKey(name) && !derived.all().contains(name));
+        });
+    }
+
+    boolean isDerived(NounModel noun, String field) {
         return steps.code().analysis().derivedBy(rule.name()).all().contains(noun.name() + "." + field);
     }
 
@@ -279,10 +330,8 @@ final class ReadValues {
                         .contains(DataUse.nameOf(noun.shape().type()) + "." + field);
     }
 
-    static boolean isDeletion(EntityCommand command) {
-        return command instanceof EntityCommand.Delete
-                || (command instanceof EntityCommand.Sequence(var commands)
-                        && commands.stream().anyMatch(ReadValues::isDeletion));
+    private static boolean isDeletion(EntityCommand command) {
+        return partsOf(command).anyMatch(EntityCommand.Delete.class::isInstance);
     }
 
     private static Stream<FieldChange> changes(NounModel noun, EntityCommand command) {

@@ -46,6 +46,8 @@ public final class ReservedReads {
     private String transaction = "";
     private int firstStep;
     private int records;
+    private Set<EntityKey> handedOver = Set.of();
+    private int handedOverAt;
 
     public ReservedReads(Ticket ticket, RunHost host, Steps steps) {
         this.ticket = ticket;
@@ -91,7 +93,7 @@ public final class ReservedReads {
             reserve(entitiesOf(note));
         }
         if (isOpen() && !WITHOUT_STORE.contains(kind)) {
-            held.forEach(this::awaitStored);
+            held.forEach((entity, reserved) -> awaitStored(entity, reserved.version()));
         }
     }
 
@@ -161,8 +163,8 @@ public final class ReservedReads {
     }
 
     // The entity may have voted before the store has its last write.
-    private void awaitStored(EntityKey entity, EntityAnswer.Done reserved) {
-        for (int tries = 1; steps.current(entity.noun(), entity.id()).version() < reserved.version(); tries++) {
+    void awaitStored(EntityKey entity, long version) {
+        for (int tries = 1; steps.current(entity.noun(), entity.id()).version() < version; tries++) {
             Contention.pause(host, steps, tries);
         }
     }
@@ -195,8 +197,20 @@ public final class ReservedReads {
                 : 0;
     }
 
+    /** Whether a step has read while an entity was reserved, and the reservation has lasted until the current write took it over. */
+    boolean hasProtected(EntityKey entity, int step) {
+        return handedOver.contains(entity)
+                && step >= firstStep
+                && handedOverAt == steps.journal().index();
+    }
+
     /** An open transaction, and the ids of the entities that it has reserved. */
     record Handover(String transaction, List<String> ids) {}
+
+    /** Notes that the write has given up the reservations that it took over. */
+    void aborted() {
+        handedOver = Set.of();
+    }
 
     /** Hands the reservations to a write, which ends them. Returns null if there are none. */
     @Nullable
@@ -205,6 +219,8 @@ public final class ReservedReads {
                 ? new Handover(
                         transaction, held.keySet().stream().map(EntityKey::id).toList())
                 : null;
+        handedOver = open == null ? Set.of() : Set.copyOf(held.keySet());
+        handedOverAt = steps.journal().index();
         held.clear();
         return open;
     }

@@ -6,6 +6,7 @@ import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.BranchPlan;
 import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.WaitKey;
@@ -14,41 +15,46 @@ import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.replay.Values;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the messages that the body of a scope had used up when it was stopped or failed, so that the run does not receive them again. It has no result that
  * could name them. A message counts once an effect or a further wait has followed it; the last one stays for the run if the body did not get to handle it.
  */
 final class StoppedBody {
+    private static final String THROWN = "thrown";
+
     private final RunHost host;
     private final Steps steps;
     private final SeenMessages seen = new SeenMessages();
 
     /** Whether the body has ended by itself. What made it throw may be its last message, which must not come again. */
-    private final boolean hasThrown;
+    private boolean hasThrown;
 
-    private StoppedBody(boolean hasThrown, RunHost host, Steps steps) {
-        this.hasThrown = hasThrown;
+    private StoppedBody(RunHost host, Steps steps) {
         this.host = host;
         this.steps = steps;
     }
 
-    /** Takes them, as a step, for the scope at an earlier step. */
-    static void takeMessages(int scope, RunHost host, Steps steps) {
-        new StoppedBody(false, host, steps).take(scope);
-    }
-
-    /** The same for a body that has refused or failed. */
-    static void takeAllMessages(int scope, RunHost host, Steps steps) {
-        new StoppedBody(true, host, steps).take(scope);
-    }
-
-    private void take(int scope) {
-        var found = steps.read(StepKind.RECEIVED, "", Json.object(), _ -> {
-            visit(EachPage.id(steps.runId(), scope, 0));
-            return new Done(seen.addTo(Json.object()));
-        });
+    /** Takes them, as a step, for the scope at an earlier step. Returns the run of the body if that has refused or failed; otherwise null. */
+    static @Nullable String takeMessages(int scope, RunHost host, Steps steps) {
+        var found = steps.read(
+                StepKind.RECEIVED, "", Json.object(), _ -> new Done(new StoppedBody(host, steps).read(scope)));
         steps.seen().takeFrom(Values.done(found), steps::currentNameOf);
+        return Values.done(found).path(THROWN).textValue();
+    }
+
+    private JsonNode read(int scope) {
+        var found = Json.object();
+        MessageRuns.withSteps(EachPage.id(steps.runId(), scope, 0), host).forEach(body -> {
+            var run = body.run();
+            hasThrown = run.state() == RunState.FAILED || run.state() == RunState.REFUSED;
+            if (hasThrown) {
+                found.put(THROWN, run.id());
+            }
+            visit(body);
+        });
+        return seen.addTo(found);
     }
 
     private void visit(String page) {

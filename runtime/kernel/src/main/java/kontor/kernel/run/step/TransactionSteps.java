@@ -16,6 +16,7 @@ import kontor.kernel.entity.CommittedEntity;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.entity.TransactionPart.Kind;
+import kontor.kernel.message.Admission;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.EntityVersion;
 import kontor.kernel.message.Outcome;
@@ -146,7 +147,7 @@ final class TransactionSteps {
         }
     }
 
-    /** Takes the step of a single write, in the transaction that has reserved its entity. */
+    /** Takes the step of a single write as a transaction, which may have reserved its entity already. */
     Outcome commitAlone(
             StepKind kind,
             EntityKey entity,
@@ -155,6 +156,7 @@ final class TransactionSteps {
             EntityCommand.@Nullable Expect expected) {
         isAlone = true;
         var outcome = steps.commit(kind, entity.target(), request, (step, hash) -> {
+            Admission.checkId(entity.id(), "/id");
             var answer = prepare(List.of(participant(
                     entity, command.get(), expected, new StepKey(ticket.run().id(), step, hash))));
             return answer instanceof Outcome.Done(var all)
@@ -280,7 +282,8 @@ final class TransactionSteps {
                     .filter(i -> answers.get(i) instanceof EntityAnswer.Prepared)
                     .mapToObj(ids::get)
                     .toList();
-            if (voted.size() == ids.size()) {
+            var outdated = voted.size() == ids.size() ? outdatedTotal(participants, answers) : null;
+            if (voted.size() == ids.size() && outdated == null) {
                 host.beforeCommit(IntStream.range(0, ids.size())
                         .filter(i -> ((EntityAnswer.Prepared) answers.get(i)).changes())
                         .mapToObj(i -> requests.get(i).noun().firstName())
@@ -292,6 +295,17 @@ final class TransactionSteps {
             steps.journal()
                     .transact(new TransactionMove.Abort(
                             Stream.concat(held.stream(), voted.stream()).toList()));
+            reserved.aborted();
+            if (outdated != null) {
+                ifRefused.run();
+                var by = outdated.getKey();
+                return refused(
+                        by,
+                        Code.LOST_UPDATE.id(),
+                        conflicts
+                                .resolve(by.key(), outdated.getValue(), keysOf(participants))
+                                .detail());
+            }
             for (int i = 0; i < answers.size(); i++) {
                 if (answers.get(i) instanceof EntityAnswer.Refused refused) {
                     ifRefused.run();
@@ -302,6 +316,24 @@ final class TransactionSteps {
                 Contention.pause(host, steps, tries);
             }
         }
+    }
+
+    private Map.@Nullable Entry<Participant, Premise> outdatedTotal(
+            List<Participant> participants, List<EntityAnswer> votes) {
+        for (int i = 0; i < votes.size(); i++) {
+            var one = participants.get(i);
+            var vote = (EntityAnswer.Prepared) votes.get(i);
+            var premise = conflicts.outdatedTotal(
+                    one.key(), one.command(), vote.after().version() - (vote.changes() ? 1 : 0));
+            if (premise.isPresent()) {
+                return Map.entry(one, premise.get());
+            }
+        }
+        return null;
+    }
+
+    private static List<EntityKey> keysOf(List<Participant> participants) {
+        return participants.stream().map(Participant::key).toList();
     }
 
     private EntityRequest asPrepare(EntityRequest request, Cause cause, String transaction, boolean waits) {
@@ -356,11 +388,7 @@ final class TransactionSteps {
     private Outcome.Refused refused(Participant by, EntityAnswer.Refused refusal, List<Participant> all) {
         var detail = Code.LOST_UPDATE.is(refusal.code())
                 ? conflicts
-                        .resolve(
-                                by.key(),
-                                by.expected(),
-                                refusal.detail(),
-                                all.stream().map(Participant::key).toList())
+                        .resolve(by.key(), by.expected(), refusal.detail(), keysOf(all))
                         .detail()
                 : refusal.detail();
         return refused(by, refusal.code(), detail);

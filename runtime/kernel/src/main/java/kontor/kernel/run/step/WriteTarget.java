@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kontor.kernel.entity.EntityCommand.Expect;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Translation;
 import kontor.kernel.run.RunHost;
@@ -28,6 +30,10 @@ final class WriteTarget {
         this.entity = entity;
         this.host = host;
         this.steps = steps;
+    }
+
+    EntityKey entity() {
+        return entity;
     }
 
     /** Most writes never ask for it. */
@@ -58,12 +64,33 @@ final class WriteTarget {
         return new Expect(state().exists() ? null : Json.object(), 0);
     }
 
-    /** Whether another run has changed a field after a time. */
-    boolean hasChangedAfter(Instant time, String field) {
-        return !(state().updatedAt() instanceof Instant last && !last.isAfter(time))
-                && newestFirst()
+    /** Returns the last change of a field after a time, apart from those that are excused. */
+    Optional<EntityEvent> lastChangeAfter(Instant time, String field, Predicate<EntityEvent> isExcused) {
+        return state().updatedAt() instanceof Instant last && !last.isAfter(time)
+                ? Optional.empty()
+                : newestFirst()
                         .takeWhile(event -> event.time().isAfter(time))
-                        .anyMatch(event -> changes(event, field) && !isOwn(event));
+                        .filter(event -> changes(event, field) && !isExcused.test(event))
+                        .findFirst();
+    }
+
+    /** Whether a field has had a change that is not excused since it had a value, which is null for a missing entity. */
+    boolean hasChangedFrom(String field, @Nullable JsonNode value, Predicate<EntityEvent> isExcused) {
+        return !isSame(valueOf(field), value)
+                && newestFirst()
+                        .filter(event -> changes(event, field))
+                        .takeWhile(event -> !isSame(valueAfter(event, field), value))
+                        .anyMatch(isExcused.negate());
+    }
+
+    private static boolean isSame(@Nullable JsonNode one, @Nullable JsonNode other) {
+        return one == null || other == null ? one == null && other == null : Equivalence.test(one, other);
+    }
+
+    private @Nullable JsonNode valueAfter(EntityEvent event, String field) {
+        return event.kind() == EntityEvent.Kind.DELETED
+                ? null
+                : Translation.members(entity.noun().shape(), event.change()).get(field);
     }
 
     /** Returns the last change of any of these fields, or of the entity if there are none, unless it lies far back. */
@@ -72,10 +99,6 @@ final class WriteTarget {
                 .limit(PAGE)
                 .filter(event -> fields.isEmpty() || fields.stream().anyMatch(field -> changes(event, field)))
                 .findFirst();
-    }
-
-    boolean isOwn(EntityEvent event) {
-        return event.key().run().equals(steps.runId());
     }
 
     private boolean changes(EntityEvent event, String field) {

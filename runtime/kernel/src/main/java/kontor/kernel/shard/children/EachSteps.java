@@ -273,6 +273,20 @@ public final class EachSteps {
                         <= Limits.EACH_PARENT;
     }
 
+    /** Returns the branches that a step has started, or the pages of its rows that are under way; null if there are none. */
+    public @Nullable JointUndo children(String run, int step) {
+        if (!(open.get(key(run, step)) instanceof OpenStep each)) {
+            return null;
+        }
+        var state = each.state;
+        if (state.branches() instanceof BranchPlan plan) {
+            return state.nextPage() == 0 ? null : new JointUndo(step, state.nextPage(), plan.atOnce());
+        }
+        return state.inFlight().isEmpty()
+                ? null
+                : JointUndo.ofStopped(step, state.inFlight()).exceptCompleted();
+    }
+
     /** Whether a run still waits at this step for rows or branches. */
     public boolean isOpen(String run, int step) {
         return open.containsKey(key(run, step));

@@ -90,7 +90,9 @@ public final class PageVisits {
         each.open(parent.id(), step, new EachState("", Json.object(), null, true, lanes, inFlight, 0, 0), now, out);
         // Only an operator's word overrides the plain cancellation that the children got together with their parent.
         var by = Cancellations.anyWithoutUndo(parent) ? parent.cancelledBy() : Branches.stopper(parent.id());
-        var operation = new OperationRecord(Operation.UNDO, by, now.date());
+        var operation = children.keepsCompleted()
+                ? new OperationRecord(Operation.CANCEL, Branches.stopper(parent.id()), now.date())
+                : new OperationRecord(Operation.UNDO, by, now.date());
         begin(parent, children, lanes, new Compensation(operation, step, 0, List.of()), now, out);
     }
 

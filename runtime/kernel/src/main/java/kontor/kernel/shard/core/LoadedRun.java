@@ -15,6 +15,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
+import kontor.kernel.run.Undo;
 import kontor.kernel.shard.EachPage;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +92,10 @@ public final class LoadedRun {
         switch (StepKind.of(step)) {
             case UNDO -> undos = true;
             case UNDO_BRANCHES -> jointUndos = true;
-            case UNDOING -> compensationMarker = step;
+            case UNDOING -> {
+                compensationMarker = step;
+                undos |= Undo.awaitsStopped(step);
+            }
             case PAYLOADS -> handled = BatchSteps.handled(step);
             case UNDONE, BATCH -> {
                 // All earlier steps are closed, whether or not their outcome is known.
@@ -145,11 +149,7 @@ public final class LoadedRun {
 
     /** Whether it waits for runs that it has started: a command, the rows of an {@code each}, or branches. */
     public boolean waitsForOtherRuns() {
-        return run.state() == RunState.WAITING
-                && (lastKind == StepKind.ASK
-                        || lastKind == StepKind.EACH
-                        || lastKind == StepKind.ALL
-                        || lastKind == StepKind.FIRST);
+        return run.state() == RunState.WAITING && lastKind.waitsForRuns();
     }
 
     /** Whether it waits for the compensations of its branches or rows. */

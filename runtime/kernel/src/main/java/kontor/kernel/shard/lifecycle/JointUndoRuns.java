@@ -112,7 +112,8 @@ public final class JointUndoRuns {
         var error = run.error();
         // An operator has dismissed it, and taken over its compensation.
         boolean isGivenUp = run.state() == RunState.CANCELLED && error != null;
-        if (Undo.pending(read.steps()) > 0 && !isGivenUp) {
+        boolean isKept = run.state() == RunState.COMPLETED && undo.operation().undo() == null;
+        if (Undo.pending(read.steps()) > 0 && !isGivenUp && !isKept) {
             var loaded =
                     new LoadedRun(run.operated(undo.operation()), read.message(), read.steps(), PreviousAttempt.FAILED);
             if ((error == null || Undo.follows(error))

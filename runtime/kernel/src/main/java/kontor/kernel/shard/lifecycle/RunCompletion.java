@@ -18,6 +18,7 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.FailureReports;
+import kontor.kernel.run.JointUndo;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.Refusals;
@@ -177,7 +178,7 @@ public final class RunCompletion {
         if (marker != null) {
             end(loaded, Transition.FAIL, compensationFailed(Undo.error(marker), error), null, now, out);
         } else if (loaded.hasUndos() && Undo.follows(error)) {
-            beginCompensation(loaded, error, now, out);
+            beginCompensation(loaded, error, null, now, out);
         } else {
             if (Cancellations.isReason(error)) {
                 withdrawTask(loaded, now, out);
@@ -209,12 +210,15 @@ public final class RunCompletion {
     }
 
     // The marker tells the next attempt to compensate. It has a new count of attempts.
-    private void beginCompensation(LoadedRun loaded, Refused error, Moment now, Out out) {
+    private void beginCompensation(LoadedRun loaded, Refused error, @Nullable JointUndo stopped, Moment now, Out out) {
         // A run that was cancelled earlier has withdrawn its task then.
         if (loaded.run.state() != RunState.CANCELLED) {
             withdrawTask(loaded, now, out);
         }
         var marker = Undo.begun(loaded.nextStep(), loaded.firstOpen(), error, now.date());
+        if (stopped != null) {
+            stopped.addTo(marker);
+        }
         out.event(new ShardEvent.Stepped(loaded.run.id(), List.of(marker)));
         runs.compensate(loaded, error, now.clock(), out);
     }
@@ -248,7 +252,7 @@ public final class RunCompletion {
             var answer = shown == null ? outcome : new Done(shown);
             outbox.post(replyTo.shard(), new Envelope.Reply(replyTo.run(), replyTo.step(), answer), now, out);
         }
-        cancellable.ended(loaded.run, out);
+        cancellable.ended(loaded.run, loaded.hasUndos(), out);
         runs.leave(loaded, Status.SUSPENDED, now.clock(), out);
         reportToPage(loaded, now, out);
         ticks.ended(loaded.run, now, out);
@@ -376,7 +380,7 @@ public final class RunCompletion {
 
     /** Notes that an operator retries a run which had ended. */
     void reopened(RunRecord run, Out out) {
-        cancellable.opened(run, run.id(), out);
+        cancellable.reopened(run, out);
     }
 
     void endCancelled(LoadedRun loaded, Moment now, Out out) {
@@ -389,6 +393,13 @@ public final class RunCompletion {
         }
     }
 
+    /** Lets a cancelled run wait for the branches or rows that it has stopped, and then compensate. */
+    void compensateAfter(JointUndo stopped, LoadedRun loaded, Moment now, Out out) {
+        var reason = Cancellations.reason(loaded.run);
+        loaded.run = Cancellations.begun(loaded.run);
+        beginCompensation(loaded, reason, stopped, now, out);
+    }
+
     /** Lets a cancelled run begin or finish its compensation if that is wanted, and returns whether it has one. */
     boolean compensatesIfWanted(LoadedRun loaded, Moment now, Out out) {
         if (!loaded.hasUndos() || !Cancellations.wantUndo(loaded.run)) {
@@ -398,7 +409,7 @@ public final class RunCompletion {
         loaded.run = Cancellations.begun(loaded.run);
         var marker = loaded.compensationMarker();
         if (marker == null) {
-            beginCompensation(loaded, reason, now, out);
+            beginCompensation(loaded, reason, null, now, out);
         } else {
             runs.compensate(loaded, Undo.error(marker), now.clock(), out);
         }
@@ -418,7 +429,7 @@ public final class RunCompletion {
         var dismissed = run.ended(context.after(transition, run).state(), now.date(), run.error(), run.result());
         reads.changed(run.id());
         out.event(new ShardEvent.Moved(dismissed));
-        cancellable.ended(dismissed, out);
+        cancellable.ended(dismissed, false, out);
         visits.keep(loaded, now, out);
     }
 

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kontor.kernel.flow.Pass;
 import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.message.Outcome;
@@ -44,6 +45,7 @@ import kontor.kernel.shard.gates.Passes;
 import kontor.kernel.shard.scheduling.Dispatcher;
 import kontor.kernel.shard.scheduling.Runs;
 import kontor.kernel.shard.scheduling.TurnOrder;
+import org.jspecify.annotations.Nullable;
 
 /** The runs that are only in the store. They resume after a crash, when their time has come, or when an answer arrives. */
 public final class SuspendedRuns {
@@ -418,10 +420,12 @@ public final class SuspendedRuns {
             Runs.timer(waiting, out);
             return;
         }
+        var awaited = childrenToAwait(active);
         for (var step : active.steps()) {
             if (step.outcome() == null && run.state() == RunState.WAITING) {
                 Runs.endWaits(run.id(), WaitKey.of(step), out);
                 if (undoes
+                        && awaited == null
                         && context.model().mayUndo(run)
                         && each.hasBranches(run.id(), step.index())
                         && JointUndo.registration(active.steps(), step.index()) == null) {
@@ -430,6 +434,44 @@ public final class SuspendedRuns {
                 each.cancel(run.id(), step.index(), run.cancelledBy(), undoes, now, out);
             }
         }
-        completion.endCancelled(toEnd(active), now, out);
+        if (awaited == null) {
+            completion.endCancelled(toEnd(active), now, out);
+        } else {
+            completion.compensateAfter(awaited, toEnd(active), now, out);
+        }
+    }
+
+    /**
+     * Returns the open branches or rows of a run that a message or a scope has cancelled, unless its own compensation waits for them anyway. What
+     * follows the run must not begin before they and their commands have compensated.
+     */
+    private @Nullable JointUndo childrenToAwait(ActiveRun active) {
+        var run = active.run();
+        if (Cancellations.ofCommands(run) == null
+                || run.state() != RunState.WAITING
+                || Undo.isUnderWay(active.steps())) {
+            return null;
+        }
+        return active.steps().stream()
+                .filter(step -> step.outcome() == null)
+                .flatMap(step -> Stream.ofNullable(
+                        StepKind.BRANCHES_UNDONE.is(step)
+                                ? stoppedBefore(step, active.steps())
+                                : each.children(run.id(), step.index())))
+                .filter(children -> JointUndo.registration(active.steps(), children.step()) == null)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static @Nullable JointUndo stoppedBefore(StepRecord waiting, List<StepRecord> steps) {
+        return steps.stream()
+                .filter(call -> call.index() == waiting.request().path("step").asInt() && Branches.begin(call))
+                .map(call -> new JointUndo(
+                                call.index(),
+                                Branches.count(call),
+                                BranchPlan.of(call).atOnce())
+                        .exceptCompleted())
+                .findFirst()
+                .orElse(null);
     }
 }

@@ -2,10 +2,8 @@ package kontor.kernel.shard.messages;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,7 +14,6 @@ import kontor.kernel.flow.GateSignal;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.run.Cancellations;
-import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.Out;
@@ -37,26 +34,20 @@ public final class CancellableRuns {
     private final ShardContext context;
     private final Outbox outbox;
     private final TurnOrder order;
-    private final Dispatcher dispatcher;
     private final PendingReads reads;
+    private final ReplacingRuns replacing;
 
     /** By subject and by run. */
     private final Map<String, Map<String, Cancellable>> bySubject = new HashMap<>();
 
-    /** Those of them that a message has cancelled, in that order. */
-    private final Map<String, Map<String, Cancellable>> cancelled = new HashMap<>();
-
     /** During a recovery, the cancelled runs that have no place yet, by subject. */
     private final Map<String, List<Cancellable>> unplaced = new HashMap<>();
-
-    /** By cancelled run, the places that hold up the rules which it continues. */
-    private final Map<String, List<String>> standIns = new HashMap<>();
 
     private long lastNumber;
 
     public CancellableRuns(
             ShardContext context, Outbox outbox, TurnOrder order, Dispatcher dispatcher, PendingReads reads) {
-        this.dispatcher = dispatcher;
+        this.replacing = new ReplacingRuns(context, order, dispatcher);
         this.context = context;
         this.outbox = outbox;
         this.order = order;
@@ -68,14 +59,12 @@ public final class CancellableRuns {
     /** Takes the stored rows, and deletes those of failed runs that retention may have deleted. */
     public void recover(List<FlowRow> rows, Instant now, Out out) {
         for (var row : rows) {
-            if (row instanceof Cancellable one
-                    && one.failedAt() != null
-                    && one.failedAt().plus(Retention.FAILED).isBefore(now)) {
+            if (row instanceof Cancellable one && ReplacingRuns.isExpired(one, now)) {
                 out.event(new ShardEvent.FlowMoved(one.name(), null));
                 out.boundary();
             } else if (row instanceof Cancellable one) {
                 add(one);
-                if (one.cancelledAt() != null) {
+                if (one.cancelledAt() != null && one.failedAt() == null) {
                     unplaced.computeIfAbsent(one.subject(), _ -> new ArrayList<>(1))
                             .add(one);
                 }
@@ -84,7 +73,10 @@ public final class CancellableRuns {
     }
 
     /** Restores the places of the runs that were cancelled before a recovered run was accepted. A recovery does not list those that sleep. */
-    public void placeBefore(ListedRun run) {
+    public void placeBefore(ListedRun run, Out out) {
+        if (run.hasNotBegun() && find(run.subject(), run.id()) instanceof Cancellable row) {
+            replacing.opened(row, out);
+        }
         if (run.hasNotBegun() && unplaced.get(run.subject()) instanceof List<Cancellable> rows) {
             var earlier = rows.stream()
                     .filter(row ->
@@ -92,9 +84,6 @@ public final class CancellableRuns {
                     .toList();
             rows.removeAll(earlier);
             earlier.forEach(this::place);
-        }
-        if (run.hasNotBegun() && !run.isRow()) {
-            holdUp(run.rule(), run.subject(), run.startedAt());
         }
     }
 
@@ -107,32 +96,19 @@ public final class CancellableRuns {
     private void place(Cancellable row) {
         // Its own recovery may have ended it.
         if (find(row.subject(), row.run()) != null) {
-            reserve(row);
+            order.reserve(row.run(), row.rule(), row.subject(), Objects.requireNonNull(row.cancelledAt()));
             reads.answered(row.run());
         }
-    }
-
-    private boolean reserve(Cancellable row) {
-        return order.reserve(row.run(), row.rule(), row.subject(), Objects.requireNonNull(row.cancelledAt()));
     }
 
     // --- runs
 
     private void add(Cancellable row) {
         lastNumber = Math.max(lastNumber, row.number());
-        bySubject.computeIfAbsent(row.subject(), _ -> HashMap.newHashMap(1)).put(row.run(), row);
-        if (row.cancelledAt() == null) {
-            remove(cancelled, row);
-        } else {
-            cancelled
-                    .computeIfAbsent(row.subject(), _ -> LinkedHashMap.newLinkedHashMap(1))
-                    .put(row.run(), row);
+        ReplacingRuns.put(bySubject, row);
+        if (row.cancelledAt() != null) {
+            replacing.cancelled(row);
         }
-    }
-
-    private static void remove(Map<String, Map<String, Cancellable>> from, Cancellable row) {
-        from.computeIfPresent(
-                row.subject(), (_, rows) -> rows.remove(row.run()) != null && rows.isEmpty() ? null : rows);
     }
 
     private void save(Cancellable row, Out out) {
@@ -141,44 +117,31 @@ public final class CancellableRuns {
     }
 
     private void delete(Cancellable row, Out out) {
-        remove(bySubject, row);
-        remove(cancelled, row);
+        ReplacingRuns.remove(bySubject, row);
         out.event(new ShardEvent.FlowMoved(row.name(), null));
     }
 
-    /** Notes a run that has been accepted or retried. It also gets the cancellations of the run that it continues, or of its own last attempt. */
-    public void opened(RunRecord run, String predecessor, Out out) {
-        var own = typesOf(run.rule());
-        var inherited = find(run.subject(), predecessor) instanceof Cancellable row
-                ? typesOf(row).stream().filter(type -> !own.contains(type)).toList()
+    /** Notes a run that has been accepted. It also gets the cancellations of the run that it continues, if there is one. */
+    void opened(RunRecord run, @Nullable String predecessor, Out out) {
+        var inherited = predecessor != null && find(run.subject(), predecessor) instanceof Cancellable row
+                ? typesOf(row)
                 : List.<String>of();
-        if (run.row() == null && !own.isEmpty()) {
-            placeCancelled(run.subject());
-            holdUp(run.rule(), run.subject(), Instant.MAX);
-        }
-        if (run.row() == null && !(own.isEmpty() && inherited.isEmpty())) {
-            save(new Cancellable(run.id(), run.rule(), run.subject(), lastNumber + 1, null, null, inherited), out);
-        }
-    }
-
-    /** A cancelled run that has waited for long has given up its place, and takes it again before the run that replaces it. */
-    private void placeCancelled(String subject) {
-        for (var row : cancelled.getOrDefault(subject, Map.of()).values()) {
-            if (reserve(row)) {
-                reads.answered(row.run());
+        if (run.row() == null && !(inherited.isEmpty() && typesOf(run.rule()).isEmpty())) {
+            var row =
+                    new Cancellable(run.id(), run.rule(), run.subject(), lastNumber + 1, null, null, inherited, false);
+            save(row, out);
+            if (predecessor == null) {
+                replacing.opened(row, out);
             }
         }
     }
 
-    /** Lets a new run wait for the cancelled continuations of its rule's runs, which may be of other rules. */
-    private void holdUp(String rule, String subject, Instant accepted) {
-        for (var row : cancelled.getOrDefault(subject, Map.of()).values()) {
-            if (!row.inherited().isEmpty()
-                    && !Objects.requireNonNull(row.cancelledAt()).isAfter(accepted)
-                    && !Collections.disjoint(typesOf(row), typesOf(rule))
-                    && order.standIn(row.run(), row.rule(), rule, subject) instanceof String place) {
-                standIns.computeIfAbsent(row.run(), _ -> new ArrayList<>(1)).add(place);
-            }
+    /** Notes that an operator retries a run which had ended. It is not held back. */
+    public void reopened(RunRecord run, Out out) {
+        if (find(run.subject(), run.id()) instanceof Cancellable row) {
+            save(row.at(null, row.cancelledAt()), out);
+        } else {
+            opened(run, run.id(), out);
         }
     }
 
@@ -200,15 +163,16 @@ public final class CancellableRuns {
                 .toList();
     }
 
-    public void ended(RunRecord run, Out out) {
+    public void ended(RunRecord run, boolean hasUndos, Out out) {
         if (find(run.subject(), run.id()) instanceof Cancellable row) {
-            if (run.state() == RunState.FAILED) {
-                save(row.at(run.endedAt(), null), out);
+            boolean hasFailed = run.state() == RunState.FAILED;
+            if (hasFailed) {
+                save(row.failed(run.endedAt(), hasUndos), out);
             } else {
                 delete(row, out);
             }
-            if (standIns.remove(run.id()) instanceof List<String> places) {
-                places.forEach(place -> dispatcher.forget(place, out));
+            if (!(hasFailed && hasUndos)) {
+                replacing.ended(row, out);
             }
         }
     }
@@ -219,14 +183,16 @@ public final class CancellableRuns {
             return;
         }
         var type = context.model().lexicon().currentName(message.type());
-        var concerned = bySubject.getOrDefault(message.subject(), Map.of()).values().stream()
+        var cancelled = bySubject.getOrDefault(message.subject(), Map.of()).values().stream()
                 .filter(row -> row.cancelledAt() == null && typesOf(row).contains(type))
                 .sorted(Comparator.comparingLong(Cancellable::number).reversed())
                 .toList();
-        for (var row : concerned) {
+        for (var row : cancelled) {
             if (row.failedAt() == null) {
                 save(row.at(null, now), out);
                 order.reserve(row.run(), row.rule(), row.subject(), now);
+            } else if (row.owesUndo()) {
+                save(row.at(row.failedAt(), now), out);
             } else {
                 delete(row, out);
             }

@@ -186,10 +186,7 @@ public final class Inbox {
             boolean inherits = !inherited.isEmpty()
                     && context.model().rule(run.rule()) instanceof RuleModel rule
                     && rule.listens() instanceof RuleModel.Listens.To;
-            cancellable.opened(
-                    run,
-                    inherits && message.cause() instanceof Cause cause && cause.run() != null ? cause.run() : run.id(),
-                    out);
+            cancellable.opened(run, inherits && message.cause() instanceof Cause cause ? cause.run() : null, out);
             if (error == null) {
                 runs.begin(run, message, inherits ? inherited : List.of(), now, out);
             } else if (run.rule().equals(Undelivered.RULE)) {

@@ -2,7 +2,6 @@ package kontor.kernel.shard.scheduling;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.flow.Hold;
@@ -13,7 +12,6 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.Handover;
 import kontor.kernel.run.PreviousAttempt;
-import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.shard.EachPage;
@@ -100,12 +98,12 @@ public final class Dispatcher {
         if (queue.awaitsRate(place)) {
             return Hold.by(Reason.RATE);
         }
+        if (place.heldBackBy != null) {
+            return new Hold(Reason.TURN, place.heldBackBy, null);
+        }
         if (!place.hasTurn()) {
             var holder = place.lane.order.holders().getFirst();
-            return new Hold(
-                    Reason.TURN,
-                    events.isPlaceholder(holder) ? null : Objects.requireNonNullElse(holder.standsFor, holder.run),
-                    null);
+            return new Hold(Reason.TURN, events.isPlaceholder(holder) ? null : holder.run, null);
         }
         if (!hasRoom && queue.lackOf(place) instanceof Reason lack) {
             return Hold.by(lack);
@@ -148,7 +146,7 @@ public final class Dispatcher {
                 && (!hasPass || sharesTurns)
                 && takesTurns
                 && (hasPass || !loaded.isUntouched() || !Handover.passesTurn(loaded.steps))
-                && (known == null ? order.anyBeforeGates(run) : !known.hasTurn());
+                && (known == null ? order.waitsBeforeGates(run) : !known.hasTurn());
         var isNew = loaded.previous == PreviousAttempt.NONE && !hasPass;
         if (gated && !waitsForGates && !passes.admits(loaded, isNew, lacksMemory(run), now, out)) {
             leaveAtGate(loaded, out);
@@ -170,7 +168,7 @@ public final class Dispatcher {
             queue.move(place, Stage.KEPT);
             lend(place, true, out);
         } else {
-            giveUpPlace(loaded, out);
+            forget(loaded.run.id(), out);
         }
         loadedRuns.moved(loaded, context.after(Transition.ENTER_GATE, loaded.run, loaded.soFar()), null, out);
     }
@@ -338,31 +336,23 @@ public final class Dispatcher {
         }
     }
 
-    /** The same for a run that leaves memory, unless it was cancelled and must not be passed. */
-    void giveUpPlace(LoadedRun loaded, Out out) {
-        if (order.reserveAgain(loaded)) {
-            reviewReservation(loaded.run.id(), out);
-        } else {
-            forget(loaded.run.id(), out);
-        }
-    }
-
-    /**
-     * Keeps the reservation of a cancelled run that has to wait: for as long as any run keeps its turn for a command, and beyond that while it is
-     * being replaced. The run is read again then.
-     */
+    /** Keeps the reservation of a cancelled run that has to wait, for as long as any run keeps its turn for a command. The run is read again then. */
     public void reviewReservation(String run, Out out) {
-        if (turns.find(run) instanceof Place place && place.reservedUntil != null && !reads.isBeingRead(run)) {
-            if (!place.reservedUntil.isAfter(context.now()) && order.isReplaced(place)) {
-                place.reservedUntil = context.now().plus(RunHost.PATIENCE);
-            }
-            if (place.reservedUntil.isAfter(context.now())) {
+        if (turns.find(run) instanceof Place place
+                && place.reservedUntil instanceof Instant until
+                && !reads.isBeingRead(run)) {
+            if (until.isAfter(context.now())) {
                 lend(place, true, out);
-                out.effect(new Effect.Timer(new Due(place.reservedUntil, run, null)));
+                out.effect(new Effect.Timer(new Due(until, run, null)));
             } else {
                 forget(run, out);
             }
         }
+    }
+
+    /** Keeps a new run from its turn and its gates until another has ended, or with null lets it go on. Other runs may pass it meanwhile. */
+    public void holdBack(String run, @Nullable String behind, Out out) {
+        proceed(order.holdBack(run, behind), out);
     }
 
     /** Notes whether a run waits for a command or a permit. The commands of other runs may then pass it. */

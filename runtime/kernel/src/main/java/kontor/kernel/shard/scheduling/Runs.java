@@ -103,7 +103,7 @@ public final class Runs {
 
     /** Whether a run that waits for branches still has its shared turn. */
     public boolean keepsTurnForBranches(String run) {
-        return turns.find(run) instanceof Place place && place.waitsForBranches && !place.isCancelled;
+        return turns.find(run) instanceof Place place && place.waitsForBranches;
     }
 
     public boolean hasTurn(String run) {
@@ -173,9 +173,7 @@ public final class Runs {
             return;
         }
         for (var pass : table.all()) {
-            if (!(turns.find(pass.run()) instanceof Place place)
-                    || place.waitsForBranches
-                    || place.reservedUntil != null) {
+            if (turns.find(pass.run()) == null || keepsTurnForBranches(pass.run())) {
                 passes.waitsForPausedBranches(pass, now, out);
                 out.boundary();
             }
@@ -236,14 +234,16 @@ public final class Runs {
         if (resting == Status.EXECUTING
                 && loaded.run.has(Rule.Guarantee.SUBJECT_ORDER)
                 && order.sharesTurns(loaded.run)
-                && turns.find(loaded.run.id()) instanceof Place place
-                && !order.isCancelled(place, loaded.run)) {
+                && turns.find(loaded.run.id()) instanceof Place place) {
             // Its branches are at work for it, and may send commands about its subject.
             keep(place.run);
             order.keepForBranches(place, out);
             dispatcher.lend(place, true, out);
+        } else if (order.reserveAgain(loaded)) {
+            keep(loaded.run.id());
+            dispatcher.reviewReservation(loaded.run.id(), out);
         } else {
-            dispatcher.giveUpPlace(loaded, out);
+            dispatcher.forget(loaded.run.id(), out);
         }
         if (loaded.run.state().ended()) {
             reads.undefer(loaded.run.id());

@@ -1,7 +1,9 @@
 package kontor.kernel.shard.scheduling;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.flow.Pass;
@@ -36,6 +38,9 @@ public final class TurnOrder {
     private final Passes passes;
     private final EventPlaces events;
 
+    /** The new runs that wait for the end of another, each with that one. */
+    private final Map<String, String> heldBack = new HashMap<>();
+
     public TurnOrder(
             ShardContext context, Turns turns, RunQueue queue, PassTable table, Passes passes, EventPlaces events) {
         this.events = events;
@@ -69,12 +74,8 @@ public final class TurnOrder {
 
     /** Returns a value that is equal for the runs that take turns with each other. */
     public Object keyOf(ListedRun run) {
-        return keyOf(run.rule(), run.subject());
-    }
-
-    private Object keyOf(String rule, String subject) {
         return Objects.requireNonNullElse(
-                mailboxOf(rule, subject), List.of(context.model().firstNameOf(rule), subject));
+                mailboxOf(run.rule(), run.subject()), List.of(context.model().firstNameOf(run.rule()), run.subject()));
     }
 
     /** Returns the place of a run. One that has none joins the end of its order. */
@@ -124,6 +125,7 @@ public final class TurnOrder {
         if (claim == null) {
             return place;
         }
+        place.heldBackBy = heldBack.isEmpty() ? null : heldBack.get(run);
         var order = place.lane.order;
         var ofEvent = mailbox == null ? null : events.placeFor(run, mailbox);
         if (mayHoldPermits(run, rule)) {
@@ -146,87 +148,44 @@ public final class TurnOrder {
                 && !known.flow().limits().isEmpty();
     }
 
-    /**
-     * Gives a run that a message has cancelled a place, so that later runs do not pass its compensation. Returns whether the place is new; a read of
-     * the run must then follow, which decides how long it is kept.
-     */
-    public boolean reserve(String run, String rule, String subject, Instant cancelledAt) {
-        if (!mayReserve(rule)) {
-            return false;
-        }
-        if (turns.find(run) instanceof Place place) {
-            place.isCancelled = true;
-            if (place.waitsForBranches) {
-                place.reservedUntil = context.now().plus(RunHost.PATIENCE);
-            }
-            return false;
-        }
-        var place = join(run, rule, subject, cancelledAt, Claim.PLAIN, null);
-        place.isCancelled = true;
-        place.reservedUntil = context.now().plus(RunHost.PATIENCE);
-        // A gate orders the runs that have begun, and the one that is inside must not wait for this place.
-        if (!place.hasTurn() && sharing(rule) == null && table.has(run)) {
-            place.lane.order.grant(place);
-        }
-        return true;
+    /** Forgets a run that has ended while it was held back. */
+    public void forgetHold(String run) {
+        heldBack.remove(run);
     }
 
-    /** Lets such a run keep its place as it leaves memory, if it waits for its command or branches, or is being replaced. Returns whether it does. */
+    /** Notes which run a new one must wait for, or with null that it may begin. Returns the runs that get their turn. */
+    List<Place> holdBack(String run, @Nullable String behind) {
+        heldBack.compute(run, (_, _) -> behind);
+        return turns.find(run) instanceof Place place && place.heldBackBy != null
+                ? place.lane.order.holdBack(place, behind)
+                : List.of();
+    }
+
+    /** Gives a run that a message has cancelled the place of that message, so that the runs of other rules do not pass its compensation while it is being read. */
+    public void reserve(String run, String rule, String subject, Instant cancelledAt) {
+        if (turns.find(run) == null && mayReserve(rule)) {
+            join(run, rule, subject, cancelledAt, Claim.PLAIN, null).reservedUntil =
+                    context.now().plus(RunHost.PATIENCE);
+        }
+    }
+
+    /** Lets such a run keep its place as it begins to wait for its command or branches. Returns false for any other run. */
     boolean reserveAgain(LoadedRun loaded) {
         var run = loaded.run;
-        if (run.state().ended()
-                || !(turns.find(run.id()) instanceof Place place)
-                || !isCancelled(place, run)
-                || !(loaded.waitsForOtherRuns() || loaded.waitsForCompensations() || isReplaced(place))) {
-            return false;
+        if (!run.state().ended()
+                && Cancellations.isByMessage(run)
+                && (loaded.waitsForOtherRuns() || loaded.waitsForCompensations())
+                && mayReserve(run.rule())
+                && turns.find(run.id()) instanceof Place place) {
+            place.reservedUntil = context.now().plus(RunHost.PATIENCE);
+            return true;
         }
-        queue.move(place, Stage.KEPT);
-        place.isCancelled = true;
-        place.isPastGates = false;
-        place.reservedUntil = context.now().plus(RunHost.PATIENCE);
-        return true;
+        return false;
     }
 
-    /**
-     * Holds up the new runs of a rule for a cancelled run that takes its turns elsewhere. Returns the name under which the place must be given up,
-     * or null if none was added.
-     */
-    public @Nullable String standIn(String run, String ownRule, String rule, String subject) {
-        var name = run + " " + context.model().firstNameOf(rule);
-        if (!mayReserve(rule)
-                || turns.find(name) != null
-                || keyOf(ownRule, subject).equals(keyOf(rule, subject))) {
-            return null;
-        }
-        var place = join(name, rule, subject, context.now(), Claim.PLAIN, null);
-        place.isCancelled = true;
-        place.lends = true;
-        place.standsFor = run;
-        return name;
-    }
-
-    /** Whether a run keeps its turn by a reservation. It may have lost its first place. */
-    boolean isCancelled(Place place, RunRecord run) {
-        return place.isCancelled || (Cancellations.isByMessage(run) && mayReserve(run.rule()));
-    }
-
-    /** Whether a new run of a rule with {@code cancelOn} waits behind a cancelled one. */
-    boolean isReplaced(Place cancelled) {
-        return cancelled
-                .lane
-                .order
-                .waiting()
-                .anyMatch(next -> !next.isCancelled
-                        && context.model().rule(next.lane.rule.name) instanceof RuleModel rule
-                        && !rule.flow().openRuns().cancelledBy().isEmpty());
-    }
-
-    // An exclusive run keeps its gate to its end.
+    // The turn of an exclusive rule is a gate.
     private boolean mayReserve(String rule) {
-        return context.model().rule(rule) instanceof RuleModel known
-                && !known.options().parallel()
-                && !known.flow().exclusive()
-                && known.flow().collect() == null;
+        return sharing(rule) instanceof RuleModel known && !known.flow().exclusive();
     }
 
     /** Whether a run keeps its shared turn while it waits at a gate. Behind an exclusive run, that could last for months. */
@@ -251,11 +210,15 @@ public final class TurnOrder {
                 && order.isTaken();
     }
 
-    /** Whether runs of its lane must reach the gates first: cancelled ones, or those that were queued before their rule had gates. */
-    boolean anyBeforeGates(RunRecord run) {
-        return turns.rule(context.model().firstNameOf(run.rule())).lanes.get(run.subject()) instanceof Lane lane
-                && (lane.beforeGates > 0
-                        || (lane.order.isTaken() && lane.order.holders().getFirst().isCancelled));
+    /** Whether a run may not go to its gates yet: it is held back, or runs of its lane were queued before their rule had gates. */
+    boolean waitsBeforeGates(RunRecord run) {
+        return heldBack.containsKey(run.id())
+                || turns.queued() > 0
+                        && turns.rule(context.model().firstNameOf(run.rule()))
+                                        .lanes
+                                        .get(run.subject())
+                                instanceof Lane lane
+                        && lane.beforeGates > 0;
     }
 
     /** Returns since when a stored run that continues has waited for a turn which it had given up; null if it has its turn, or never had it. */

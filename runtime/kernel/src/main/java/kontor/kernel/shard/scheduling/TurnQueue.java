@@ -44,6 +44,10 @@ final class TurnQueue<M extends TurnQueue.Member> {
         boolean waits;
         boolean lends;
 
+        /** The run that must end first; null for most. Until then, all others may pass it. */
+        @Nullable
+        String heldBackBy;
+
         Member(Claim claim) {
             this.claim = claim;
         }
@@ -77,9 +81,10 @@ final class TurnQueue<M extends TurnQueue.Member> {
 
     /** Adds a run at the end. It may get the turn at once, but no other run does. */
     void add(M run) {
-        if (holders.isEmpty()
-                || (waiting.isEmpty() && sharesMessage(run))
-                || (run.claim.isCommand() && mayBorrow(run))) {
+        if (run.heldBackBy == null
+                && (holders.isEmpty()
+                        || (waiting.isEmpty() && sharesMessage(run))
+                        || (run.claim.isCommand() && mayBorrow(run)))) {
             grant(run);
         } else {
             enqueue(run, false);
@@ -153,14 +158,20 @@ final class TurnQueue<M extends TurnQueue.Member> {
         return lends ? handOn() : List.of();
     }
 
+    /** Notes which run holds a waiting one back, if any still does, and returns those that get the turn. */
+    List<M> holdBack(M run, @Nullable String behind) {
+        run.heldBackBy = behind;
+        return handOn();
+    }
+
     private List<M> handOn() {
         if (waiting.isEmpty()) {
             return List.of();
         }
         var granted = new ArrayList<M>();
-        while (!waiting.isEmpty() && (holders.isEmpty() || sharesMessage(waiting.getFirst()))) {
-            granted.add(waiting.getFirst());
-            grant(granted.getLast());
+        for (var run = next(); run != null && (holders.isEmpty() || sharesMessage(run)); run = next()) {
+            granted.add(run);
+            grant(run);
         }
         if (allLend()) {
             commands.stream().filter(this::mayBorrow).findFirst().ifPresent(command -> {
@@ -169,6 +180,15 @@ final class TurnQueue<M extends TurnQueue.Member> {
             });
         }
         return granted;
+    }
+
+    private @Nullable M next() {
+        for (var run : waiting) {
+            if (run.heldBackBy == null) {
+                return run;
+            }
+        }
+        return null;
     }
 
     private boolean sharesMessage(M run) {
@@ -181,6 +201,8 @@ final class TurnQueue<M extends TurnQueue.Member> {
 
     private boolean mayBorrow(M run) {
         var rule = run.claim.strictRule();
-        return allLend() && (rule == null || holders.stream().noneMatch(one -> rule.equals(one.claim.strictRule())));
+        return run.heldBackBy == null
+                && allLend()
+                && (rule == null || holders.stream().noneMatch(one -> rule.equals(one.claim.strictRule())));
     }
 }

@@ -113,16 +113,9 @@ public final class Turns {
         /** Whether an operator has retried it during a pause. */
         boolean isRetry;
 
-        /** Whether a message has cancelled its run, so that the run which replaces it must not pass. */
-        boolean isCancelled;
-
-        /** Until when it is at least held for such a run while that is out of memory; otherwise null. */
+        /** Until when it is held for a cancelled run that is being read, or waits for its command or branches to compensate; otherwise null. */
         @Nullable
         Instant reservedUntil;
-        /** The cancelled run of another rule for which it holds up this one's runs; null for the place of a run. */
-        @Nullable
-        String standsFor;
-
         /** Whether it keeps its turn while its branches are at work. */
         boolean waitsForBranches;
 

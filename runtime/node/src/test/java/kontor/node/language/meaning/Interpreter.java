@@ -236,7 +236,13 @@ final class Interpreter {
                 branch.isStopped = branch.state == State.RUNNING;
             }
         }
+        var instruction = self.todo.isEmpty() ? null : self.todo.getFirst();
         self.compensate();
+        if (instruction instanceof Inner.Join join) {
+            self.todo.addFirst(new Inner.Await(join.branches()));
+        } else if (instruction instanceof Inner.Await await) {
+            self.todo.addFirst(await);
+        }
     }
 
     /** Returns the event that cancels the scope in which a strand is. */

@@ -7,9 +7,11 @@ import static kontor.sdk.Do.atOnce;
 import static kontor.sdk.Do.continueAs;
 import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
+import static kontor.sdk.Do.each;
 import static kontor.sdk.Do.minutes;
 import static kontor.sdk.Do.next;
 import static kontor.sdk.Do.on;
+import static kontor.sdk.Do.scope;
 import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.sleep;
 import static kontor.sdk.Do.undo;
@@ -32,6 +34,7 @@ import kontor.sdk.KontorEdition;
 import kontor.sdk.Rate;
 import kontor.sdk.Retry;
 import kontor.sdk.Rule;
+import kontor.sdk.words.WaitFilter;
 import kontor.seeds.Seeds;
 import kontor.seeds.Simulator;
 import kontor.testkit.virtual.Outside;
@@ -55,8 +58,12 @@ class ReplacementSimulationTest {
                 .cancelOn($.Recital.cued)
                 .cancelOn($.Recital.halted)
                 .retry(PATIENT);
-        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest);
+        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest)
+                .retry(PATIENT)
+                .parallel();
         final Rule resume = on($.Recital.resumed, state -> hold(state.from())).retry(PATIENT);
+        final Rule answer =
+                on($.Recital.begun, asked -> send($.Recital.prompted, new Recital.Cue(ID, (int) asked.seed())));
     }
 
     static final class Limited1 implements Business {
@@ -65,8 +72,12 @@ class ReplacementSimulationTest {
                 .cancelOn($.Recital.halted)
                 .retry(PATIENT)
                 .concurrency(1);
-        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest);
+        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest)
+                .retry(PATIENT)
+                .parallel();
         final Rule resume = on($.Recital.resumed, state -> hold(state.from())).retry(PATIENT);
+        final Rule answer =
+                on($.Recital.begun, asked -> send($.Recital.prompted, new Recital.Cue(ID, (int) asked.seed())));
     }
 
     static final class Throttled1 implements Business {
@@ -75,8 +86,12 @@ class ReplacementSimulationTest {
                 .cancelOn($.Recital.halted)
                 .retry(PATIENT)
                 .throttle(new Rate(2, minutes(1)));
-        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest);
+        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest)
+                .retry(PATIENT)
+                .parallel();
         final Rule resume = on($.Recital.resumed, state -> hold(state.from())).retry(PATIENT);
+        final Rule answer =
+                on($.Recital.begun, asked -> send($.Recital.prompted, new Recital.Cue(ID, (int) asked.seed())));
     }
 
     @KontorEdition(2)
@@ -85,8 +100,12 @@ class ReplacementSimulationTest {
                 .cancelOn($.Recital.cued)
                 .cancelOn($.Recital.halted)
                 .retry(PATIENT);
-        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest);
+        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest)
+                .retry(PATIENT)
+                .parallel();
         final Rule resume = on($.Recital.resumed, state -> hold(state.from())).retry(PATIENT);
+        final Rule answer =
+                on($.Recital.begun, asked -> send($.Recital.prompted, new Recital.Cue(ID, (int) asked.seed())));
     }
 
     @KontorEdition(2)
@@ -96,8 +115,12 @@ class ReplacementSimulationTest {
                 .cancelOn($.Recital.halted)
                 .retry(PATIENT)
                 .concurrency(1);
-        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest);
+        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest)
+                .retry(PATIENT)
+                .parallel();
         final Rule resume = on($.Recital.resumed, state -> hold(state.from())).retry(PATIENT);
+        final Rule answer =
+                on($.Recital.begun, asked -> send($.Recital.prompted, new Recital.Cue(ID, (int) asked.seed())));
     }
 
     @KontorEdition(2)
@@ -107,11 +130,16 @@ class ReplacementSimulationTest {
                 .cancelOn($.Recital.halted)
                 .retry(PATIENT)
                 .throttle(new Rate(2, minutes(1)));
-        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest);
+        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest)
+                .retry(PATIENT)
+                .parallel();
         final Rule resume = on($.Recital.resumed, state -> hold(state.from())).retry(PATIENT);
+        final Rule answer =
+                on($.Recital.begun, asked -> send($.Recital.prompted, new Recital.Cue(ID, (int) asked.seed())));
     }
 
     private static void reserve(Recital.Cue cue) {
+        db.upsert($.Recital, ID, $.Recital.lines.append("cued"));
         if (cue.number() % 2 == 0) {
             continueAs(
                     $.Recital.resumed,
@@ -121,21 +149,36 @@ class ReplacementSimulationTest {
     }
 
     private static void hold(int number) {
+        var seat = new Recital.Rest(ID, number);
+        switch (number / 1_000) {
+            case 0 -> scope(days(999), () -> send($.Recital.rest, seat));
+            case 1 -> all(List.of(1), atOnce(1), _ -> send($.Recital.rest, seat));
+            case 2 -> each($.Recital, _ -> sit(number));
+            case 3 -> all(List.of(1), atOnce(1).keepCompleted(), _ -> sit(number));
+            default -> sit(number);
+        }
+    }
+
+    private static void sit(int number) {
         note("+" + number);
         undo(() -> {
             linger(number);
             note("-" + number);
         });
-        linger(number / 5);
+        linger(number / 6);
         sleep(days(99));
     }
 
     private static void linger(int number) {
-        switch (number % 5) {
+        switch (number % 6) {
             case 0 -> next($.Recital.prompted, about(ID), minutes(5));
-            case 1 -> send($.Recital.rest, new Recital.Rest(ID, 0));
+            case 1 -> send($.Recital.rest, new Recital.Rest("other " + number, 0));
             case 2 -> all(List.of(1, 2), atOnce(2), part -> sleep(minutes(part)));
             case 3 -> api.fetch("https://partner.example/" + number);
+            case 4 -> {
+                send($.Recital.begun, new Recital.Begun(ID, number, true, true));
+                next($.Recital.prompted, about(ID), WaitFilter.keepingOthers(answer -> answer.number() == number));
+            }
             default -> {
                 // It is quick.
             }
@@ -143,7 +186,11 @@ class ReplacementSimulationTest {
     }
 
     private static Recital.Rested rest(Recital.Rest rest) {
-        sleep(minutes(5));
+        if (rest.days() == 0) {
+            sleep(minutes(5));
+        } else {
+            sit(rest.days());
+        }
         return new Recital.Rested(rest.days());
     }
 
@@ -180,24 +227,26 @@ class ReplacementSimulationTest {
             } else if (message < 12 && random.nextInt(4) == 0) {
                 recital.submit($.Recital.prompted, message, new Recital.Cue(ID, 0));
             } else {
-                number = 25 * message + random.nextInt(25);
+                number = 1_000 * random.nextInt(6) + 50 * message + random.nextInt(50);
                 recital.submit($.Recital.cued, message, new Recital.Cue(ID, number));
             }
         }
         recital.node.advance(Duration.ofDays(1));
 
-        var begun =
-                recital.lines().stream().filter(line -> line.startsWith("+")).toList();
+        var lines =
+                recital.lines().stream().filter(line -> !line.equals("cued")).toList();
+        var begun = lines.stream().filter(line -> line.startsWith("+")).toList();
         var expected = begun.stream()
                 .flatMap(line -> Stream.of(line, line.replace('+', '-')))
                 .toList();
-        assertThat(recital.lines())
+        assertThat(lines)
                 .as("seed %d", seed)
                 .endsWith("+" + number)
                 .isEqualTo(expected.subList(0, expected.size() - 1));
         assertThat(recital.runs())
                 .as("seed %d", seed)
-                .filteredOn(run -> !run.state().ended())
+                .filteredOn(run ->
+                        !run.state().ended() && run.row() == null && !run.rule().endsWith(".rest"))
                 .hasSize(1);
     }
 }
