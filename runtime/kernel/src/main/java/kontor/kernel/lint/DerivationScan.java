@@ -6,11 +6,8 @@ import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
-import java.lang.classfile.instruction.ArrayLoadInstruction;
 import java.lang.classfile.instruction.ArrayStoreInstruction;
 import java.lang.classfile.instruction.BranchInstruction;
-import java.lang.classfile.instruction.ConstantInstruction;
-import java.lang.classfile.instruction.ConvertInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.IncrementInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -18,14 +15,10 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
 import java.lang.classfile.instruction.LoadInstruction;
 import java.lang.classfile.instruction.LookupSwitchInstruction;
-import java.lang.classfile.instruction.MonitorInstruction;
-import java.lang.classfile.instruction.NewMultiArrayInstruction;
 import java.lang.classfile.instruction.NewObjectInstruction;
 import java.lang.classfile.instruction.NewPrimitiveArrayInstruction;
 import java.lang.classfile.instruction.NewReferenceArrayInstruction;
-import java.lang.classfile.instruction.OperatorInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
-import java.lang.classfile.instruction.StackInstruction;
 import java.lang.classfile.instruction.StoreInstruction;
 import java.lang.classfile.instruction.TableSwitchInstruction;
 import java.lang.classfile.instruction.ThrowInstruction;
@@ -186,6 +179,11 @@ final class DerivationScan {
         if (SdkCalls.callsOutside(call) || SdkCalls.sends(call)) {
             return lambdas(aged(arguments), Set.of());
         }
+        return plainCall(call, arguments, further);
+    }
+
+    /** Follows a call that is no step. */
+    private Set<Origin> plainCall(MethodKey call, List<Set<Origin>> arguments, Set<Origin> further) {
         var all = Origins.union(List.of(dataIn(arguments), further));
         if (call.descriptor().startsWith("()")
                 && fieldOf(call.owner(), call.name(), all) instanceof Set<Origin> value) {
@@ -354,20 +352,11 @@ final class DerivationScan {
                 case StoreInstruction store ->
                     store(store.slot(), origins.pop(store.typeKind().slotSize()));
                 case IncrementInstruction increment -> count(increment.slot(), origins.load(increment.slot()));
-                case ConstantInstruction load ->
-                    origins.push(Set.of(), load.typeKind().slotSize());
                 case NewObjectInstruction creation -> create(creation, 0);
                 case NewPrimitiveArrayInstruction creation -> create(creation, 1);
                 case NewReferenceArrayInstruction creation -> create(creation, 1);
-                case NewMultiArrayInstruction array -> replace(array.dimensions(), 1);
-                case ArrayLoadInstruction load -> replace(2, load.typeKind().slotSize());
                 case ArrayStoreInstruction store ->
                     storeElement(store.typeKind().slotSize());
-                case ConvertInstruction convert ->
-                    replace(convert.fromType().slotSize(), convert.toType().slotSize());
-                case OperatorInstruction operator -> operate(operator);
-                case StackInstruction move -> move(move.opcode());
-                case MonitorInstruction _ -> origins.pop(1);
                 case FieldInstruction field -> access(field);
                 case InvokeInstruction invoke -> invoke(invoke);
                 case InvokeDynamicInstruction dynamic -> create(dynamic);
@@ -381,9 +370,7 @@ final class DerivationScan {
                     isReached = false;
                 }
                 case ThrowInstruction _ -> isReached = false;
-                default -> {
-                    // It leaves the stack as it is, or replaces one word.
-                }
+                default -> StackEffects.apply(element, origins);
             }
         }
 
@@ -419,36 +406,6 @@ final class DerivationScan {
                 origins.fillTop(value);
             } else {
                 fill(array, in(List.of(array), Container.class).anyMatch(value::contains) ? grown(value) : value);
-            }
-        }
-
-        private void replace(int taken, int left) {
-            origins.push(origins.pop(taken), left);
-        }
-
-        private void operate(OperatorInstruction operator) {
-            var name = operator.opcode().name();
-            int size = operator.opcode() == Opcode.ARRAYLENGTH
-                    ? 1
-                    : operator.typeKind().slotSize();
-            if (name.contains("CMP")) {
-                replace(name.startsWith("F") ? 2 : 4, 1);
-            } else if (name.contains("SH")) {
-                replace(size + 1, size);
-            } else if (operator.opcode() != Opcode.ARRAYLENGTH && !name.endsWith("NEG")) {
-                replace(2 * size, size);
-            }
-        }
-
-        private void move(Opcode opcode) {
-            var name = opcode.name();
-            int words = name.startsWith("2", 3) ? 2 : 1;
-            if (opcode == Opcode.SWAP) {
-                origins.swap();
-            } else if (name.startsWith("POP")) {
-                origins.pop(words);
-            } else {
-                origins.duplicate(words, name.contains("_X") ? name.charAt(name.length() - 1) - '0' : 0);
             }
         }
 

@@ -1,6 +1,7 @@
 package kontor.kernel.run.step;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +19,7 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.replay.Values;
@@ -200,6 +202,7 @@ public final class CheckedWrites {
         var before = (ObjectNode) steps.entity(noun, entities.get(noun, id));
         reads.read(key, before);
         var request = Json.list();
+        var checked = Json.list();
         steps.journal().collect("modify", () -> {
             var after = function.apply(before);
             if (!after.path("id").asText().equals(id)) {
@@ -213,20 +216,31 @@ public final class CheckedWrites {
             }
             var state = entities.state(noun, after);
             var changes = Entities.difference(noun, before, state);
+            addSets(changes, request);
             reads.indirectFields(noun).forEach(field -> changes.set(field, state.get(field)));
-            changes.forEachEntry((field, value) -> request.addObject()
-                    .put("field", field)
-                    .put("kind", Json.wireName(Change.Kind.SET))
-                    .set("value", value));
+            addSets(changes, checked);
         });
-        return request.isEmpty()
-                ? before
-                : write(
-                        StepKind.UPDATE,
-                        key,
-                        request,
-                        new EntityCommand.Update(FieldChange.in(request), false),
-                        reads.whole(key, new EntityCommand.Update(FieldChange.in(request), false)));
+        if (request.isEmpty() && !checksWithoutChange(key, !checked.isEmpty())) {
+            return before;
+        }
+        var command = new EntityCommand.Update(FieldChange.in(checked), false);
+        return write(StepKind.UPDATE, key, request, command, reads.whole(key, command));
+    }
+
+    private static void addSets(ObjectNode values, ArrayNode changes) {
+        values.forEachEntry((field, value) -> changes.addObject()
+                .put("field", field)
+                .put("kind", Json.wireName(Change.Kind.SET))
+                .set("value", value));
+    }
+
+    /** An outdated value may equal the current one. The record goes first, because another version of Kontor may judge the code differently. */
+    private boolean checksWithoutChange(EntityKey entity, boolean mayBeOutdated) {
+        return steps.journal().recordedAt(steps.journal().next()) instanceof StepRecord next
+                ? StepKind.UPDATE.is(next)
+                        && next.hash().equals(StepKind.UPDATE.hash(entity.target(), Json.list()))
+                        && steps.has(Guarantee.NO_LOST_UPDATES)
+                : mayBeOutdated;
     }
 
     private JsonNode write(

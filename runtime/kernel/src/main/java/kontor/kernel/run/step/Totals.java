@@ -27,6 +27,7 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.run.replay.Query;
 import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.step.Senders.Sender;
+import kontor.sdk.KontorException;
 import kontor.sdk.Rule.Guarantee;
 
 /**
@@ -131,7 +132,7 @@ final class Totals {
         var derived = derived();
         var own = derived.totals().getOrDefault(name, Set.of()).stream().flatMap(this::queriesOf);
         var sent = derived.carried().contains(name) && senders.mayPass(passed -> passed.endsWith(DerivedFields.TOTAL))
-                ? firstQueriesOf(senders.ofThisRun())
+                ? sentQueriesOf(senders.ofThisRun())
                 : Stream.<Query>empty();
         // The code may set the field in several places. After a newer read of the entity, this is the one that computes
         // from that read.
@@ -154,7 +155,7 @@ final class Totals {
     }
 
     /** Returns the last query of each noun from the nearest sender that has passed a total on. */
-    private static Stream<Query> firstQueriesOf(Stream<Sender> among) {
+    private static Stream<Query> sentQueriesOf(Stream<Sender> among) {
         return among.map(sender -> sender.before().stream()
                         .flatMap(step -> Query.of(sender.id(), step))
                         .filter(query -> sender.passed().containsKey(query.noun() + "." + DerivedFields.TOTAL))
@@ -194,15 +195,19 @@ final class Totals {
         var since = mayReadAgain || includesField ? query.startedAt().minus(SKEW) : query.startedAt();
         return target.lastChangeAfter(since, field, change -> senders.isWorkOf(query.run(), change))
                 .filter(change ->
-                        isOwn(query) || firstQueriesOf(senders.of(change)).noneMatch(query::supersedes))
+                        isOwn(query) || sentQueriesOf(senders.of(change)).noneMatch(query::supersedes))
                 .isPresent();
     }
 
-    /** A query that the store now refuses counts as having no answer. */
+    /** A query that is refused by now, as after a change of its noun, has no answer. */
     private JsonNode answerNow(Query query) {
-        return steps.code().noun(query.noun()) instanceof NounModel noun
-                        && repetition.apply(noun, query) instanceof Done(var now)
-                ? now
-                : Json.of(null);
+        try {
+            return steps.code().noun(query.noun()) instanceof NounModel noun
+                            && repetition.apply(noun, query) instanceof Done(var now)
+                    ? now
+                    : Json.of(null);
+        } catch (KontorException _) {
+            return Json.of(null);
+        }
     }
 }

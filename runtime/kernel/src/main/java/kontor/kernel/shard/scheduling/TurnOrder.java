@@ -212,13 +212,12 @@ public final class TurnOrder {
 
     /** Whether a run may not go to its gates yet: it is held back, or runs of its lane were queued before their rule had gates. */
     boolean waitsBeforeGates(RunRecord run) {
-        return heldBack.containsKey(run.id())
-                || turns.queued() > 0
-                        && turns.rule(context.model().firstNameOf(run.rule()))
-                                        .lanes
-                                        .get(run.subject())
-                                instanceof Lane lane
-                        && lane.beforeGates > 0;
+        return heldBack.containsKey(run.id()) || (turns.queued() > 0 && anyBeforeGates(run));
+    }
+
+    private boolean anyBeforeGates(RunRecord run) {
+        return turns.rule(context.model().firstNameOf(run.rule())).lanes.get(run.subject()) instanceof Lane lane
+                && lane.beforeGates > 0;
     }
 
     /** Returns since when a stored run that continues has waited for a turn which it had given up; null if it has its turn, or never had it. */
