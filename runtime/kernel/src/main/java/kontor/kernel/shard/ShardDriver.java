@@ -57,6 +57,10 @@ public final class ShardDriver {
         /** Writes a record, and reports {@link #written} or {@link #refused} later. */
         void write(ShardRecord record);
 
+        /** Reports a wait that is about to be stored. Messages can find it there before the shard learns that it is durable. */
+        @ApiStatus.Internal
+        default void storing(Effect.Search search) {}
+
         /** Reports events that are about to enter the {@link JointLog}. */
         @ApiStatus.Internal
         default void joining(List<ShardEvent> events) {}
@@ -259,6 +263,11 @@ public final class ShardDriver {
         var decisions = decided.takeRecord();
         if (decided.isEmpty()) {
             decided.urgency().reset();
+        }
+        for (var effect : decisions.effects()) {
+            if (effect instanceof Effect.Search search) {
+                host.storing(search);
+            }
         }
         return decisions;
     }

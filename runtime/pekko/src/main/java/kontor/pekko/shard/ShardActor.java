@@ -366,6 +366,11 @@ public final class ShardActor {
         }
 
         @Override
+        public void storing(Effect.Search search) {
+            searches.begun(search.waiting(), search.until());
+        }
+
+        @Override
         public void joining(List<ShardEvent> events) {
             idleNudges = 0;
             commits.writing(events);

@@ -22,6 +22,7 @@ import kontor.kernel.entity.EntityInput;
 import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.EntityVersion;
+import kontor.kernel.message.Message;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Due;
@@ -55,6 +56,9 @@ final class VirtualShard implements ShardDriver.Host {
     private final Set<ShardCommand> recovered = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<ShardCommand> early = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Map<String, EntityHost> entities = new HashMap<>();
+    /** A node looks for the waits of a shard's messages in their order, whereas tasks are taken in any. */
+    private final Deque<Message> unannounced = new ArrayDeque<>();
+
     private final Map<ShardCommand, Instant> alarms = new HashMap<>();
     private final WallClock clock;
     private final ShardQueries queries;
@@ -207,6 +211,7 @@ final class VirtualShard implements ShardDriver.Host {
     /** The incarnation ends. Its entities are left to find that out, as their actors are. */
     void die() {
         life++;
+        unannounced.clear();
         settled = CompletableFuture.allOf();
         driver = null;
         clock.forgetAlarms();
@@ -408,6 +413,11 @@ final class VirtualShard implements ShardDriver.Host {
     }
 
     @Override
+    public void storing(Effect.Search search) {
+        searches.begun(search.waiting(), search.until());
+    }
+
+    @Override
     public void joinedRecord(ShardRecord record) {
         incarnation.written(record);
         record.entities().forEach(this::announce);
@@ -490,7 +500,10 @@ final class VirtualShard implements ShardDriver.Host {
                 searches.begun(waiting, until);
                 search(waiting);
             }
-            case Effect.Announce(var message) -> task(() -> node.waits().announce(message));
+            case Effect.Announce(var message) -> {
+                unannounced.add(message);
+                task(() -> node.waits().announce(unannounced.remove()));
+            }
         }
     }
 

@@ -87,7 +87,7 @@ public final class WaitSearches {
         byRun.values().forEach(search -> search.isRecovered = true);
     }
 
-    /** Notes that the search of an {@link Effect.Search} has begun. */
+    /** Notes that the search of an {@link Effect.Search} has begun, or will when its wait is durable. */
     public void begun(Waiting wait, @Nullable Instant until) {
         var search = byRun.computeIfAbsent(wait.run(), _ -> new Search());
         // An operator may have ended an earlier step during its search.

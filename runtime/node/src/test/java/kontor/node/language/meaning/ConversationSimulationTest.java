@@ -78,7 +78,7 @@ class ConversationSimulationTest {
     @Test
     @Simulator
     void eachEventIsHandledOnceAndThoseOfOneTypeInOrder() {
-        Seeds.first(40).forEach(ConversationSimulationTest::simulate);
+        Seeds.first(40, 1512644997, 303250798).forEach(ConversationSimulationTest::simulate);
     }
 
     private static void simulate(long seed) {
