@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class DrawnProgramsOnANodeTest {
     @AutoClose
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
+    private final HttpClient http = HttpClient.newHttpClient();
 
     @Test
     @Seeded
@@ -52,7 +52,7 @@ class DrawnProgramsOnANodeTest {
         return Story.of(seed, false, hasChoices(seed));
     }
 
-    private static void begin(TestNode node, long seed) throws Exception {
+    private void begin(TestNode node, long seed) throws Exception {
         var story = storyOf(seed);
         for (var event : story.before()) {
             send(node, DrawnProgramsTest.verb(event), new Recital.Cue("r" + seed, event.number()));
@@ -66,13 +66,13 @@ class DrawnProgramsOnANodeTest {
         }
     }
 
-    private static void send(TestNode node, Event<?> verb, Object payload) throws Exception {
+    private void send(TestNode node, Event<?> verb, Object payload) throws Exception {
         var body = Json.text(Json.object().put("type", verb.name()).set("data", Json.of(payload)));
         var request = HttpRequest.newBuilder(URI.create(node.url() + "/events"))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body));
 
-        assertThat(HTTP.send(request.build(), HttpResponse.BodyHandlers.discarding())
+        assertThat(http.send(request.build(), HttpResponse.BodyHandlers.discarding())
                         .statusCode())
                 .isEqualTo(202);
     }

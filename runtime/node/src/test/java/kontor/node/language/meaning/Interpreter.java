@@ -281,6 +281,11 @@ final class Interpreter {
         var prompt = cancellation(world, body);
         addIf(body.state == State.COMPLETED, moves, (next, self) -> close(next, self, join, List.of(0), "finished"));
         addIf(body.state == State.UNDONE, moves, (next, self) -> close(next, self, join, List.of(), null));
+        // A body that has refused makes its scope throw, even if that is stopped before the compensation is done.
+        if (body.state == State.COMPENSATING || body.state == State.UNDONE) {
+            addIf(isDue || prompt.isPresent(), moves, (next, self) -> close(next, self, join, List.of(), null));
+            return;
+        }
         prompt.ifPresent(event -> moves.add((next, self) -> {
             self.taken.add(event.number());
             close(next, self, join, List.of(), "cancelled");
