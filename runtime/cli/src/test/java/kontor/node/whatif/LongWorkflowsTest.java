@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The words of long workflows meet deployments, backtests, pauses, erasure and operators. The business has its own method and noun with such names. */
 @Tag("slow")
@@ -40,6 +42,8 @@ class LongWorkflowsTest {
                         @Verb public record Looked(String id) {}
                         @Verb public record Held(String id) {}
                         @Verb public record Copied(String id) {}
+                        @Verb public record Booked(String id, boolean direct) {}
+                        @Verb(reply = Boolean.class) public record Seat(String id) {}
                     }""")
             .type("kiosk.Kiosk", """
                     public final class Kiosk implements Business {
@@ -70,6 +74,14 @@ class LongWorkflowsTest {
                             after(it.id(), "looking");
                             after(it.id(), "found " + db.get($.Buyer, "clerk").id());
                         })).retry(Retry.never());
+                        final Rule book = on($.Cart.booked, it -> {
+                            if (it.direct()) {
+                                all(List.of(1), atOnce(1), one -> sit(it.id()));
+                            } else {
+                                send($.Cart.seat, new Cart.Seat(it.id()));
+                            }
+                        }).cancelOn($.Cart.booked).retry(Retry.never());
+                        final Rule seat = on($.Cart.seat, it -> sit(it.id())).retry(Retry.never());
                         final Rule broken = on($.Cart.broken, it -> db.get($.Buyer, "nobody")).retry(Retry.never());
                         final Rule escalate = onFailure(failed -> after(failed.subject(), failed.rule() + " " + failed.code()));
                         final Rule yearly = every("0 0 1 1 *", () -> after("years", now().toString()));
@@ -82,6 +94,12 @@ class LongWorkflowsTest {
                             after(id, "total " + cents);
                         }
 
+                        static boolean sit(String id) {
+                            after(id, "seated");
+                            undo(() -> after(id, "freed by " + db.get($.Buyer, "clerk").id()));
+                            sleep(days(9));
+                            return true;
+                        }
                         static void after(String id, String line) {
                             db.upsert($.Heartbeat, id, $.Heartbeat.lines.append(line));
                         }
@@ -278,6 +296,26 @@ class LongWorkflowsTest {
 
         operator.awaitState(run, "completed");
         awaitLines("a", "looking", "Kiosk.look KON-2530", "found clerk");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewRunBeginsWhenAnOperatorHasFinishedTheFailedCompensationOfACommandOrBranch(boolean direct) {
+        var booking = "{'id':'a','direct':" + direct + "}";
+        var old = operator.send("Cart.booked", booking);
+        awaitRuns(operator, direct ? "book" : "seat", "sleeping", 1);
+        operator.send("Cart.booked", booking);
+        var report = direct ? "Kiosk.book KON-5107" : "Kiosk.seat KON-5107";
+        awaitLines("a", "seated", report);
+
+        operator.write("POST", "/db/Buyer", "{'id':'clerk'}");
+        var failed = direct
+                ? old
+                : operator.get("/runs?rule=Kiosk.seat").at("/items/0/id").asText();
+        operator.write("POST", "/runs/" + failed + "/cancel?undo=true", "");
+
+        operator.awaitState(old, "cancelled");
+        awaitLines("a", "seated", report, "freed by clerk", "seated");
     }
 
     @Test

@@ -52,9 +52,21 @@ public final class Cancellations {
                 ? null
                 : run.pendingCancellations().stream()
                         .flatMap(one -> Stream.ofNullable(one.by()))
-                        .filter(by -> by.startsWith(BY_MESSAGE) || by.endsWith(BY_SCOPE))
+                        .filter(Cancellations::reachesCommands)
                         .findFirst()
                         .orElse(null);
+    }
+
+    private static boolean reachesCommands(String by) {
+        return by.startsWith(BY_MESSAGE) || by.endsWith(BY_SCOPE);
+    }
+
+    /** Whether a message or a scope has cancelled a run, and its compensation has failed. Whoever waits for its answer must go on waiting. */
+    public static boolean owesUndo(RunRecord run) {
+        return run.state() == RunState.FAILED
+                && run.error() != null
+                && Code.UNDO_FAILED.is(run.error().code())
+                && run.operations().stream().anyMatch(one -> one.by() != null && reachesCommands(one.by()));
     }
 
     private static List<OperationRecord> ofOperators(RunRecord run) {

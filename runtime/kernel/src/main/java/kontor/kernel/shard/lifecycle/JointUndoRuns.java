@@ -9,14 +9,12 @@ import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.PreviousAttempt;
-import kontor.kernel.run.Rereading;
 import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Undo;
 import kontor.kernel.shard.Out;
-import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.children.PageVisits;
 import kontor.kernel.shard.children.PageVisits.OpenVisit;
@@ -119,7 +117,7 @@ public final class JointUndoRuns {
             if ((error == null || Undo.follows(error))
                     && visit.tried.add(run.id())
                     && completion.compensatesIfWanted(loaded, now, out)) {
-                repeatRefused(read, now, out);
+                RunCompletion.repeatRefused(read, now, out);
                 return true;
             }
             if (error != null) {
@@ -131,14 +129,6 @@ public final class JointUndoRuns {
         }
         visits.done(run.id(), visit, now, out);
         return false;
-    }
-
-    // Like a manual retry, except that a payment whose outcome is unknown stays in doubt.
-    private static void repeatRefused(ActiveRun read, Moment now, Out out) {
-        var repeated = Rereading.forget(read.steps(), now.date());
-        if (Undo.isUnderWay(read.steps()) && !repeated.isEmpty()) {
-            out.event(new ShardEvent.Stepped(read.run().id(), repeated));
-        }
     }
 
     /** Answers a child that no visit may reach, or takes that answer. Returns whether that has changed the run that was read. */

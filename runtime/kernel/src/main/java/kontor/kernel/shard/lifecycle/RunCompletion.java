@@ -22,6 +22,7 @@ import kontor.kernel.run.JointUndo;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.PreviousAttempt;
 import kontor.kernel.run.Refusals;
+import kontor.kernel.run.Rereading;
 import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.End;
@@ -247,10 +248,8 @@ public final class RunCompletion {
         var outcome = outcome(state, error, value);
         runs.moved(loaded, loaded.run.ended(state, now.date(), error, shown), outcome, out);
         out.over(loaded.run, loaded.message);
-        var replyTo = loaded.message.replyTo();
-        if (replyTo != null && rule != null && rule.answers()) {
-            var answer = shown == null ? outcome : new Done(shown);
-            outbox.post(replyTo.shard(), new Envelope.Reply(replyTo.run(), replyTo.step(), answer), now, out);
+        if (!Cancellations.owesUndo(loaded.run)) {
+            reply(loaded, shown == null ? outcome : new Done(shown), now, out);
         }
         cancellable.ended(loaded.run, loaded.hasUndos(), out);
         runs.leave(loaded, Status.SUSPENDED, now.clock(), out);
@@ -265,6 +264,14 @@ public final class RunCompletion {
         // A failed run may still be retried, or cancelled with undo.
         if (state != RunState.FAILED) {
             visits.keep(loaded, now, out);
+        }
+    }
+
+    private void reply(LoadedRun loaded, Outcome answer, Moment now, Out out) {
+        if (loaded.message.replyTo() instanceof Message.ReplyTo to
+                && context.model().ruleOf(loaded.run) instanceof RuleModel rule
+                && rule.answers()) {
+            outbox.post(to.shard(), new Envelope.Reply(to.run(), to.step(), answer), now, out);
         }
     }
 
@@ -421,7 +428,13 @@ public final class RunCompletion {
         var run = active.run();
         var loaded = new LoadedRun(run, active.message(), active.steps(), PreviousAttempt.FAILED);
         if (compensatesIfWanted(loaded, now, out)) {
+            if (StepKind.BRANCHES_UNDONE.is(active.steps().getLast())) {
+                repeatRefused(active, now, out);
+            }
             return;
+        }
+        if (Cancellations.owesUndo(run)) {
+            reply(loaded, Outcome.CANCELLED, now, out);
         }
         withdrawTask(loaded, now, out);
         batches.dismissed(active, now.clock(), out);
@@ -431,6 +444,14 @@ public final class RunCompletion {
         out.event(new ShardEvent.Moved(dismissed));
         cancellable.ended(dismissed, false, out);
         visits.keep(loaded, now, out);
+    }
+
+    // Like a manual retry, except that a payment whose outcome is unknown stays in doubt.
+    static void repeatRefused(ActiveRun read, Moment now, Out out) {
+        var repeated = Rereading.forget(read.steps(), now.date());
+        if (Undo.isUnderWay(read.steps()) && !repeated.isEmpty()) {
+            out.event(new ShardEvent.Stepped(read.run().id(), repeated));
+        }
     }
 
     /** Cancels the runs of a page that have not ended. A run that is not in memory is cancelled when it is read. */
