@@ -9,6 +9,7 @@ import static kontor.sdk.Do.each;
 import static kontor.sdk.Do.in;
 import static kontor.sdk.Do.minutes;
 import static kontor.sdk.Do.next;
+import static kontor.sdk.Do.now;
 import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.scope;
 import static kontor.sdk.Do.send;
@@ -21,12 +22,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.sdk.Business;
 import kontor.sdk.KontorEdition;
 import kontor.sdk.Rule;
+import kontor.sdk.builtin.Usage;
 import kontor.sdk.words.Event;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Order;
@@ -73,6 +76,20 @@ class IndirectValuesTest {
             store(sum());
         });
 
+        final Rule withItsRow = on($.Tally.raced, hit -> {
+            long count = db.count($.Order);
+            db.atomically(tx -> {
+                tx.create($.Order, new Order(hit.tally(), "ann", 1, Order.State.OPEN, null));
+                tx.upsert($.Slot, "s", $.Slot.number.to(count + 1));
+            });
+        });
+
+        final Rule afterLookingAtIt = on($.Tally.dozed, hit -> {
+            assertThat(db.find($.Slot, "s").map(Slot::id)).isNotEqualTo(Optional.of("other"));
+            order(hit);
+            assertThat(db.upsert($.Slot, "s", $.Slot.number.to(sum())).number()).isPositive();
+        });
+
         final Rule inATransaction = on($.Tally.gathered, hit -> {
             order(hit);
             long count = db.count($.Order);
@@ -84,8 +101,12 @@ class IndirectValuesTest {
         return Stream.of($.Tally.hit, $.Tally.echoed, $.Tally.gathered);
     }
 
+    static Stream<Event<Hit>> repeated() {
+        return Stream.concat(summing(), Stream.of($.Tally.raced, $.Tally.dozed));
+    }
+
     @ParameterizedTest
-    @MethodSource("summing")
+    @MethodSource("repeated")
     void aTotalIsComputedAgainIfAnotherRunHasStoredANewerOne(Event<Hit> verb) {
         expect(rehearse(Summing.class).whenAll(verb, hits()).thenNothingFails(), 12);
         expect(
@@ -221,6 +242,67 @@ class IndirectValuesTest {
                 .when($.Tally.hit, of(1))
                 .when($.Tally.echoedLate, new Hit("b", "", 1));
         expect(rehearsal.after(minutes(1)), 0).thenFails("KON-2420");
+    }
+
+    @KontorEdition(2)
+    static final class Extremes implements Business {
+        final Rule sorted = on(
+                $.Tally.hit,
+                _ -> Late.storeLater(db.list($.Order, where(), $.Order.amount.descending(), 1)
+                        .getFirst()
+                        .amount()));
+
+        final Rule compared = on($.Tally.echoed, _ -> {
+            long best = 0;
+            for (var order : db.list($.Order)) {
+                if (order.amount() > best) {
+                    best = order.amount();
+                }
+            }
+            Late.storeLater(best);
+        });
+
+        final Rule upToNow = on($.Tally.gathered, _ -> Late.storeLater(usagesSoFar()));
+
+        final Rule newer = on($.Tally.toggled, hit -> {
+            order(hit);
+            use(hit);
+        });
+
+        final Rule using = on($.Tally.raced, hit -> {
+            step("check", _ -> {});
+            use(hit);
+        });
+
+        private static void use(Hit hit) {
+            db.create($.Usage, new Usage(hit.tally(), "ann", null, now(), 1));
+            store(usagesSoFar());
+        }
+
+        private static long usagesSoFar() {
+            return db.count($.Usage, where($.Usage.timestamp.atMost(now())));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("summing")
+    void aMaximumAndACountUpToNowAreTotalsToo(Event<Hit> verb) {
+        var rehearsal = rehearse(Extremes.class)
+                .when($.Tally.toggled, new Hit("first", "", 1))
+                .when(verb, of(1))
+                .after(Duration.ofSeconds(1))
+                .when($.Tally.toggled, new Hit("b", "", 2));
+        expect(rehearsal.after(minutes(1)), 2).thenFails("KON-2420");
+    }
+
+    @Test
+    void aCountUpToNowIsComputedAgainWithThePresent() {
+        expect(
+                rehearse(Extremes.class)
+                        .whenAll($.Tally.raced, hits().subList(0, 4))
+                        .inManyOrders(40)
+                        .thenNothingFails(),
+                4);
     }
 
     @KontorEdition(2)

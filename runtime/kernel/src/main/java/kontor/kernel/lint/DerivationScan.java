@@ -263,7 +263,7 @@ final class DerivationScan {
             return Set.of(new Data(noun, null, Age.FRESH));
         } else if (noun != null && SdkCalls.READS.contains(call.name())) {
             var rows = read(noun);
-            return call.name().equals("first") ? withTotals(rows, rows, Data.TOTAL) : rows;
+            return call.descriptor().contains("/Sort;") ? withTotals(rows, rows, Data.TOTAL) : rows;
         } else if (SdkCalls.AGGREGATES.contains(call.name())) {
             return Stream.concat(
                             Stream.ofNullable(noun),
@@ -470,7 +470,19 @@ final class DerivationScan {
         private void branch(BranchInstruction jump) {
             var name = jump.opcode().name();
             boolean isConditional = name.startsWith("IF");
-            jump(name.startsWith("IF_") ? 2 : isConditional ? 1 : 0, List.of(jump.target()), isConditional);
+            compared(origins.pop(name.startsWith("IF_") ? 2 : isConditional ? 1 : 0));
+            jump(0, List.of(jump.target()), isConditional);
+        }
+
+        /** A variable that is compared with the fields of rows may become their maximum or minimum. */
+        private void compared(Set<Origin> operands) {
+            in(List.of(operands), Variable.class).forEach(variable -> {
+                var own = origins.load(variable.slot());
+                var rows = in(List.of(operands), Data.class)
+                        .filter(data -> !own.contains(data))
+                        .collect(Collectors.<Origin>toSet());
+                origins.store(variable.slot(), withTotals(own, rows, Data.TOTAL));
+            });
         }
 
         private void jump(int words, List<Label> targets, boolean mayGoOn) {

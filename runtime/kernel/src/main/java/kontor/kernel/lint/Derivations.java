@@ -33,6 +33,9 @@ final class Derivations {
         } else if (value.stream().anyMatch(data -> data.noun() == null)) {
             found.carried().add(name);
         }
+        if (isWhole || value.stream().noneMatch(Data::isTotal)) {
+            found.others().add(name);
+        }
         for (var data : value) {
             if (data.isTotal() && data.noun() instanceof String source) {
                 found.totals()

@@ -15,6 +15,7 @@ import org.jetbrains.annotations.ApiStatus;
  *     which the rule has read again
  * @param totals the fields that it sets to a value which it has computed from many rows
  * @param carried the fields that it sets from a message or the answer to a command, without reading them itself
+ * @param others the fields that it sets to anything but a total, or as part of a whole entity
  * @param passed by verb, what it puts into that message: fields, the nouns of whole entities, totals like {@code Order.#total}, and
  *     {@link #RELAYED}. Each has whether it may be from an earlier read than the last
  */
@@ -24,8 +25,10 @@ public record DerivedFields(
         Set<String> fromEarlier,
         Map<String, Set<Total>> totals,
         Set<String> carried,
+        Set<String> others,
         Map<String, Map<String, Boolean>> passed) {
-    public static final DerivedFields NONE = new DerivedFields(Set.of(), Set.of(), Map.of(), Set.of(), Map.of());
+    public static final DerivedFields NONE =
+            new DerivedFields(Set.of(), Set.of(), Map.of(), Set.of(), Set.of(), Map.of());
 
     /** A part of a message that the rule has received. */
     public static final String RELAYED = "";
@@ -65,8 +68,14 @@ public record DerivedFields(
         return all.contains(field) && !fromEarlier.contains(field);
     }
 
+    /** Whether all the rule's writes of a field are totals, and none is computed from the field itself. */
+    public boolean isOnlyTotal(String field) {
+        return totals.containsKey(field) && !all.contains(field) && !others.contains(field);
+    }
+
     /** Returns one that a scan can fill. */
     public static DerivedFields empty() {
-        return new DerivedFields(new HashSet<>(), new HashSet<>(), new HashMap<>(), new HashSet<>(), new HashMap<>());
+        return new DerivedFields(
+                new HashSet<>(), new HashSet<>(), new HashMap<>(), new HashSet<>(), new HashSet<>(), new HashMap<>());
     }
 }

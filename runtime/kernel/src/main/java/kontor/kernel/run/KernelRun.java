@@ -312,12 +312,17 @@ public final class KernelRun implements Run {
 
     @Override
     public <P> Receipt send(Verb<P> verb, P payload, @Nullable Instant at) {
-        return new Receipt(messages.send(verb, payload, at));
+        return receipt(verb, messages.send(verb, payload, at));
     }
 
     @Override
     public <P> Receipt act(Action<P> action, P payload, @Nullable Instant at) {
-        return new Receipt(messages.act(action, payload, at));
+        return receipt(action, messages.act(action, payload, at));
+    }
+
+    private Receipt receipt(Verb<?> verb, String message) {
+        writes.sent(verb);
+        return new Receipt(message);
     }
 
     @Override

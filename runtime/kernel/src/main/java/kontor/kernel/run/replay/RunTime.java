@@ -35,6 +35,9 @@ public final class RunTime {
     private boolean hasWaited;
     private boolean hasTimeOfCompensation;
 
+    /** The step from which the run reads again after a conflict, until it has taken the time anew. */
+    private int repeatedFrom = Integer.MAX_VALUE;
+
     RunTime(Ticket ticket, RunHost host, EachLevels levels, RunJournal journal) {
         this.ticket = ticket;
         this.host = host;
@@ -57,6 +60,11 @@ public final class RunTime {
         hasWaited = ticket.run().release().guarantees().movesTimeAfterWaits();
     }
 
+    /** Notes that the run reads again from a step on. A query that ends at its time must then see the rows of those who came first. */
+    void repeatsFrom(int step) {
+        repeatedFrom = ticket.run().has(Guarantee.CURRENT_TIME) ? step : Integer.MAX_VALUE;
+    }
+
     /** Notes the end of a step for which the run was suspended. */
     void woke(StepKind kind, Instant at) {
         keepsTick &= kind != StepKind.SLEEP && kind != StepKind.NEXT;
@@ -70,6 +78,7 @@ public final class RunTime {
     void set(Instant clock) {
         now = clock;
         hasWaited = false;
+        repeatedFrom = journal.index() < repeatedFrom ? repeatedFrom : Integer.MAX_VALUE;
         hasTimeOfCompensation = journal.compensations().isCompensating();
     }
 
@@ -101,6 +110,7 @@ public final class RunTime {
     private boolean isOutdated() {
         return !keepsTick
                 && (hasWaited
+                        || journal.next() >= repeatedFrom
                         || isAfterCancellation()
                         || (ticket.run().release().resumedAt() instanceof Instant resumed
                                 && !resumed.isBefore(now.plus(NOTICEABLE))));

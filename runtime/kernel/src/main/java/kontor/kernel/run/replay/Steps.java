@@ -230,6 +230,11 @@ public final class Steps {
         beforeRead = action;
     }
 
+    /** Notes that the run has discarded its reads from a step on. */
+    public void repeatsFrom(int step) {
+        time.repeatsFrom(step);
+    }
+
     /** Sets the action that follows each query, also in a replay. */
     public void afterEachQuery(Consumer<Query> action) {
         afterQuery = action;
@@ -341,7 +346,7 @@ public final class Steps {
     public JsonNode query(StepKind kind, NounModel noun, JsonNode request, Supplier<Outcome> action) {
         var startedAt = journal.nextStartedAt();
         var answer = Values.done(read(kind, noun.name(), request, _ -> action.get()));
-        afterQuery.accept(new Query(runId(), journal.index(), kind, noun.name(), request, startedAt, answer));
+        afterQuery.accept(new Query(runId(), journal.index(), kind, noun.name(), request, startedAt, now(), answer));
         return answer;
     }
 

@@ -95,7 +95,8 @@ final class CarriedValues {
                 new Premise(
                         field,
                         EarlierValues.GIVEN,
-                        rule + " had read it in run " + run + ", from which this run has its value"),
+                        rule + " had read it in run " + run + ", from which this run has its value",
+                        true),
                 isOutdated ? target.unmet() : target.unchanged(field),
                 isOutdated);
     }

@@ -30,6 +30,7 @@ import kontor.sdk.Rule.Guarantee;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.TransactionWrites;
 import kontor.sdk.words.Change;
+import kontor.sdk.words.Verb;
 import kontor.sdk.words.Where;
 import org.jspecify.annotations.Nullable;
 
@@ -62,8 +63,8 @@ public final class CheckedWrites {
                 reserved,
                 senders,
                 (noun, query) -> query.kind() == StepKind.LIST || query.kind() == StepKind.COUNT
-                        ? entities.repeat(noun, query)
-                        : new QuerySteps(host, steps).repeat(noun, query));
+                        ? entities.repeat(noun, query.at(host.clock()))
+                        : new QuerySteps(host, steps).repeat(noun, query.at(host.clock())));
         steps.afterEachQuery(totals::queried);
         this.conflicts = new Conflicts(rule, host, steps, reads, reserved, senders, totals);
         this.transactions = () -> new TransactionSteps(ticket, host, steps, entities, reads, reserved, conflicts);
@@ -108,6 +109,15 @@ public final class CheckedWrites {
     public void waited(JsonNode found) {
         if (steps.has(Guarantee.NO_LOST_UPDATES)) {
             senders.received(found);
+        }
+    }
+
+    /** Notes that the current step has sent an event or an action. */
+    public void sent(Verb<?> verb) {
+        if (steps.has(Guarantee.NO_LOST_UPDATES)
+                && steps.code().verb(verb.name()) instanceof VerbModel model
+                && !model.shape().isBuiltIn()) {
+            totals.sent();
         }
     }
 

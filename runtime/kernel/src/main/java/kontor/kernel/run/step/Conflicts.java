@@ -153,8 +153,12 @@ final class Conflicts {
         return resolve(
                 premise.step(),
                 all,
-                () -> entity.noun().name() + " '" + entity.id() + "' was changed in '" + premise.field() + "' after "
-                        + premise.origin() + otherWriter(entity, List.of(premise.field())));
+                () -> entity.noun().name() + " '" + entity.id() + "' "
+                        + (premise.isChanged()
+                                ? "was changed in '" + premise.field() + "' after " + premise.origin()
+                                        + otherWriter(entity, List.of(premise.field()))
+                                : "already has the current total in '" + premise.field()
+                                        + "', and the rows were changed after " + premise.origin()));
     }
 
     private Refused resolve(int read, Collection<EntityKey> all, Supplier<String> conflict) {
@@ -167,7 +171,7 @@ final class Conflicts {
                         + (read == EarlierValues.GIVEN
                                 ? ". The run was given that value"
                                 : ". The run has had an effect or has waited since")
-                        + ", so it cannot compute again, and has not overwritten that change."
+                        + ", so it cannot compute again, and has not overwritten the newer value."
                         + " Compute from a new read just before the write, or use db.modify(...), or db.tryUpdate(...) with a condition on that field."
                         + " A retry of this run would use the same outdated value");
     }

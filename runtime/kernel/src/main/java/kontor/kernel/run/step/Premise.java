@@ -5,5 +5,6 @@ package kontor.kernel.run.step;
  *
  * @param step the step from which the value comes, or {@link EarlierValues#GIVEN}
  * @param origin completes the sentence "the field was changed after …"
+ * @param isChanged false if the field already has the newer total, although nobody has changed it
  */
-record Premise(String field, int step, String origin) {}
+record Premise(String field, int step, String origin, boolean isChanged) {}

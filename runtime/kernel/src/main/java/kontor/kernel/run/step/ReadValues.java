@@ -31,6 +31,7 @@ final class ReadValues {
     private final Steps steps;
     private final Map<EntityKey, Read> byEntity = new HashMap<>();
     private final EarlierValues earlier;
+    private boolean hasQueried;
 
     /** The step that has last written each noun. */
     private final Map<String, Integer> written = HashMap.newHashMap(0);
@@ -170,7 +171,12 @@ final class ReadValues {
         return withEarlier(
                 entity,
                 isDeletion ? List.of() : fields,
-                lastRead(entity, fields.stream().filter(isRead).toList()));
+                lastRead(
+                        entity,
+                        fields.stream()
+                                .filter(field ->
+                                        isRead.test(field) && (isDeletion || !isOnlyTotal(entity.noun(), field)))
+                                .toList()));
     }
 
     /** The same for a command under conditions, which protect the fields that they name. Of the others, it expects those that are computed from themselves. */
@@ -260,6 +266,15 @@ final class ReadValues {
                     || derived.carried().contains(name)
                     || (derived.totals().containsKey(name) && !derived.all().contains(name));
         });
+    }
+
+    /** Such a field is checked against the run's queries instead of its read. */
+    private boolean isOnlyTotal(NounModel noun, String field) {
+        return hasQueried && steps.code().analysis().derivedBy(rule.name()).isOnlyTotal(noun.name() + "." + field);
+    }
+
+    void queried() {
+        hasQueried = true;
     }
 
     boolean isDerived(NounModel noun, String field) {

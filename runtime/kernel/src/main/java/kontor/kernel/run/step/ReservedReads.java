@@ -1,8 +1,10 @@
 package kontor.kernel.run.step;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +12,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
+import kontor.kernel.message.Cause;
+import kontor.kernel.message.EntityVersion;
 import kontor.kernel.message.TransactionLink;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
@@ -23,6 +28,7 @@ import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.TransactionMove;
 import kontor.kernel.run.replay.Steps;
+import kontor.kernel.run.replay.StoreRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +38,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReservedReads {
     private static final String CONTENDED = "contended";
+
+    /** How many of a reserved entity's latest writes are followed to the other entities of their transactions. */
+    private static final int AWAITED_EVENTS = 2;
+
+    /** After this time, a change of a transaction that the store lacks has been purged. */
+    private static final Duration LONGEST_COMMIT = Duration.ofMinutes(5);
 
     /** The reads that take a reserved entity from its reservation, or read no entity. */
     private static final Set<StepKind> WITHOUT_STORE = Set.of(
@@ -54,6 +66,9 @@ public final class ReservedReads {
         this.host = host;
         this.steps = steps;
         this.note = noteIn(ticket.steps());
+        if (note != null) {
+            steps.repeatsFrom(note.index());
+        }
     }
 
     private static @Nullable StepRecord noteIn(List<StepRecord> steps) {
@@ -162,9 +177,45 @@ public final class ReservedReads {
         return answer instanceof EntityAnswer.Prepared || answer instanceof EntityAnswer.Refused;
     }
 
-    // The entity may have voted before the store has its last write.
+    /** An entity may vote before the store has its last write, or the other changes of that write's transaction. */
     void awaitStored(EntityKey entity, long version) {
-        for (int tries = 1; steps.current(entity.noun(), entity.id()).version() < version; tries++) {
+        var noun = steps.newest(entity.noun()).name();
+        awaitVersion(noun, entity.id(), version);
+        for (var event : history(noun, entity.id(), Math.max(0, version - AWAITED_EVENTS), AWAITED_EVENTS)) {
+            if (event.time().plus(LONGEST_COMMIT).isAfter(host.clock())) {
+                awaitRestOfTransaction(event);
+            }
+        }
+    }
+
+    /** The events of a transaction form a ring. */
+    private void awaitRestOfTransaction(EntityEvent event) {
+        var seen = new HashSet<EntityVersion>();
+        var next = nextAfter(event);
+        while (next != null && seen.add(next) && host.model().noun(next.noun()) instanceof NounModel noun) {
+            awaitVersion(noun.name(), next.id(), next.version());
+            var events = history(noun.name(), next.id(), next.version() - 1, 1);
+            next = events.isEmpty() ? null : nextAfter(events.getFirst());
+        }
+    }
+
+    private static @Nullable EntityVersion nextAfter(EntityEvent event) {
+        return event.cause() instanceof Cause cause && cause.transaction() instanceof TransactionLink link
+                ? link.next()
+                : null;
+    }
+
+    private List<EntityEvent> history(String noun, String id, long after, int limit) {
+        return StoreRefusal.await(host, host.store().history(noun, id, after, limit));
+    }
+
+    private void awaitVersion(String noun, String id, long version) {
+        for (int tries = 1;
+                StoreRefusal.await(host, host.store().entity(noun, id))
+                                .orElse(EntityState.NONE)
+                                .version()
+                        < version;
+                tries++) {
             Contention.pause(host, steps, tries);
         }
     }

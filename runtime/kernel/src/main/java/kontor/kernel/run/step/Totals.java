@@ -48,6 +48,7 @@ final class Totals {
     private final Map<String, List<Query>> lastQueries = HashMap.newHashMap(0);
     private final List<Query> allQueries = new ArrayList<>();
     private List<String> lastBranches = List.of();
+    private int lastSend = -1;
 
     Totals(
             RuleModel rule,
@@ -71,6 +72,7 @@ final class Totals {
     void queried(Query query) {
         var totals = derived().totals();
         if (!totals.isEmpty()) {
+            reads.queried();
             var last = lastQueries.computeIfAbsent(query.noun(), _ -> new ArrayList<>());
             last.removeIf(one -> !steps.journal().hasOnlyReadSince(one.step()));
             last.add(query);
@@ -78,6 +80,11 @@ final class Totals {
                 allQueries.add(query);
             }
         }
+    }
+
+    /** Notes that the current step has sent a message whose rules may change rows. */
+    void sent() {
+        lastSend = steps.journal().index();
     }
 
     /** Notes the runs of branches whose results the run may use. */
@@ -103,24 +110,24 @@ final class Totals {
         if (!mayExist()) {
             return Optional.empty();
         }
+        var entity = target.entity();
+        var used = ReadValues.overwritten(entity, command)
+                .flatMap(field -> queriesOf(entity, field).map(query -> Map.entry(field, query)))
+                .filter(one -> !(isOwn(one.getValue())
+                        && reserved.hasProtected(entity, one.getValue().step())))
+                .toList();
+        if (!used.isEmpty()) {
+            awaitStored.run();
+        }
         var answers = new HashMap<Query, JsonNode>();
-        return ReadValues.overwritten(target.entity(), command)
-                .flatMap(field -> queriesOf(target.entity(), field)
-                        .filter(query -> {
-                            awaitStored.run();
-                            return isOutdated(
-                                    query, target, field, () -> answers.computeIfAbsent(query, this::answerNow));
-                        })
-                        .map(query -> premiseOf(query, field)))
+        return used.stream()
+                .flatMap(one -> conflictOf(
+                        one.getValue(),
+                        target,
+                        one.getKey(),
+                        () -> answers.computeIfAbsent(one.getValue(), this::answerNow))
+                        .stream())
                 .findFirst();
-    }
-
-    private Premise premiseOf(Query query, String field) {
-        return new Premise(
-                field,
-                isOwn(query) ? query.step() : EarlierValues.GIVEN,
-                (isOwn(query) ? "this run" : "the run " + query.run()) + " had computed its value from the rows of "
-                        + query.noun() + " in step " + query.step());
     }
 
     private boolean isOwn(Query query) {
@@ -148,8 +155,7 @@ final class Totals {
             case BRANCH ->
                 lastBranches.stream()
                         .flatMap(senders::load)
-                        .flatMap(branch -> branch.steps().stream()
-                                .flatMap(step -> Query.of(branch.run().id(), step)));
+                        .flatMap(branch -> branch.steps().stream().flatMap(step -> Query.of(branch.run(), step)));
         };
         return queries.filter(query -> query.noun().equals(total.noun()));
     }
@@ -157,7 +163,7 @@ final class Totals {
     /** Returns the last query of each noun from the nearest sender that has passed a total on. */
     private static Stream<Query> sentQueriesOf(Stream<Sender> among) {
         return among.map(sender -> sender.before().stream()
-                        .flatMap(step -> Query.of(sender.id(), step))
+                        .flatMap(step -> Query.of(sender.active().run(), step))
                         .filter(query -> sender.passed().containsKey(query.noun() + "." + DerivedFields.TOTAL))
                         .collect(Collectors.toMap(Query::noun, query -> query, (_, later) -> later, TreeMap::new))
                         .values())
@@ -166,22 +172,24 @@ final class Totals {
                 .flatMap(Collection::stream);
     }
 
-    private boolean isOutdated(Query query, WriteTarget target, String field, Supplier<JsonNode> now) {
-        if (isOwn(query) && reserved.hasProtected(target.entity(), query.step())) {
-            return false;
-        }
+    private Optional<Premise> conflictOf(Query query, WriteTarget target, String field, Supplier<JsonNode> now) {
         boolean mayReadAgain = isOwn(query) && steps.journal().hasOnlyReadSince(query.step());
         // An entity that does not exist cannot be reserved before the query, whose answer may never stand still.
-        return ((mayReadAgain && !reserved.hasQueuedAt(target.entity()))
-                        || wasChanged(query, target, field, mayReadAgain)
-                        || isUpToDate(query, target, field, now))
-                && !Equivalence.test(query.answer(), now.get());
+        boolean isChanged = (mayReadAgain && !reserved.hasQueuedAt(target.entity()))
+                || wasChanged(query, target, field, mayReadAgain);
+        if (!(isChanged || isUpToDate(query, target, field, now)) || Equivalence.test(query.answer(), now.get())) {
+            return Optional.empty();
+        }
+        var origin = (isOwn(query) ? "this run" : "the run " + query.run())
+                + " had computed its value from the rows of " + query.noun() + " in step " + query.step();
+        return Optional.of(new Premise(field, isOwn(query) ? query.step() : EarlierValues.GIVEN, origin, isChanged));
     }
 
     /** A newer total that equals the stored one has left no change in the history. */
     private boolean isUpToDate(Query query, WriteTarget target, String field, Supplier<JsonNode> now) {
         return isOwn(query)
                 && !steps.journal().hasDelegatedSince(query.step())
+                && lastSend < query.step()
                 && !reads.hasWrittenAfter(query.step(), query.noun())
                 && target.valueOf(field) instanceof JsonNode stored
                 && Equivalence.test(stored, query.figureIn(now.get()))
@@ -192,7 +200,7 @@ final class Totals {
         var entity = target.entity();
         boolean includesField = query.noun().equals(entity.noun().name())
                 && query.request().path("field").asText().equals(field);
-        var since = mayReadAgain || includesField ? query.startedAt().minus(SKEW) : query.startedAt();
+        var since = mayReadAgain || includesField ? query.blindFrom().minus(SKEW) : query.blindFrom();
         return target.lastChangeAfter(since, field, change -> senders.isWorkOf(query.run(), change))
                 .filter(change ->
                         isOwn(query) || sentQueriesOf(senders.of(change)).noneMatch(query::supersedes))
