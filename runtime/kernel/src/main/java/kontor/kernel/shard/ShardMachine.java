@@ -298,7 +298,7 @@ public final class ShardMachine {
             if (!places.reach(run)) {
                 return;
             }
-            if (read.get(run.id()) instanceof ActiveRun active) {
+            if (read.get(run.id()) instanceof ActiveRun active && !reads.isNewerThanSnapshot(run.id())) {
                 context.clock().observe(active.message().accepted());
                 suspended.recover(active, now, out);
                 out.boundary();
@@ -312,6 +312,7 @@ public final class ShardMachine {
         });
         places.end();
         cancellable.placeRest();
+        reads.recovered();
         return timeouts;
     }
 

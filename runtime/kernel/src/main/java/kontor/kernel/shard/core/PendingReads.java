@@ -9,6 +9,7 @@ import java.util.Set;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Out;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The runs that are being read from the store, with at most one read per run. If a run changes while it is being read,
@@ -19,6 +20,9 @@ public final class PendingReads {
     private final Map<String, Read> reads = new HashMap<>();
     private final Set<String> failed = new LinkedHashSet<>();
     private final Set<String> starting = new HashSet<>();
+
+    /** The runs that have got an answer or a cancellation since the shard's snapshot; null once its runs are recovered. */
+    private @Nullable Set<String> newerThanSnapshot = new HashSet<>();
 
     private static final class Read {
         long revision;
@@ -70,7 +74,19 @@ public final class PendingReads {
     /** Notes that the outcome that a run waits for is recorded. The run continues when the shard has room. */
     public void answered(String run) {
         changed(run);
+        if (newerThanSnapshot != null) {
+            newerThanSnapshot.add(run);
+        }
         dueWork.add(new Due(Instant.MIN, run, null));
+    }
+
+    /** Whether the recovery of other runs has changed this one, so that it must be read again. */
+    public boolean isNewerThanSnapshot(String run) {
+        return newerThanSnapshot != null && newerThanSnapshot.contains(run);
+    }
+
+    public void recovered() {
+        newerThanSnapshot = null;
     }
 
     /** Reads a run again when the node is resumed. */

@@ -212,7 +212,7 @@ class ReplacementSimulationTest {
     @Test
     @Simulator
     void noRunBeginsBeforeTheOneThatItReplacesHasCompensated() {
-        Seeds.first(120).forEach(ReplacementSimulationTest::simulate);
+        Seeds.first(120, 1119755171, 216383483).forEach(ReplacementSimulationTest::simulate);
     }
 
     private static void simulate(long seed) {
