@@ -6,6 +6,7 @@ import static kontor.node.http.Client.signup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -340,7 +341,11 @@ class EventsTest {
     void theLogIsShownSinceAnInstant() {
         var older = fresh("e");
         node.post("/events", signup(older, older + "@example.com"));
-        var between = Instant.now();
+        // A node's clock counts whole milliseconds, and two requests may take less than one.
+        var between = Instant.now().plusMillis(1).truncatedTo(ChronoUnit.MILLIS);
+        while (Instant.now().isBefore(between)) {
+            Thread.onSpinWait();
+        }
         var newer = fresh("e");
         node.post("/events", signup(newer, newer + "@example.com"));
         assertThat(node.get("/events?type=Customer.signup&since=" + between).text())
