@@ -7,8 +7,10 @@ import kontor.kernel.message.Message;
 import kontor.kernel.run.WaitSteps.Limit;
 import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.step.BranchSteps;
+import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Unless;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,8 +58,7 @@ final class ScopeSteps {
             if (steps.journal().recordedAt(steps.journal().next()) == null && !isInterrupted) {
                 steps.journal().requireNotCancelled();
             }
-            body.run();
-            steps.journal().requireNotCancelled();
+            runUnlessCancelled(body);
         };
         Task watcher = () -> {
             if (!all.isEmpty()) {
@@ -72,6 +73,19 @@ final class ScopeSteps {
             var _ = waits.takeArrived(all, (_, message) -> counts.test(message));
         }
         return hasFinished;
+    }
+
+    private void runUnlessCancelled(Task body) throws Exception {
+        try {
+            body.run();
+        } catch (KontorException error) {
+            // Its branches and rows look for the cancellation too, and may have ended because of it.
+            if (Code.BRANCHES_FAILED.is(error.code()) || Code.ROWS_FAILED.is(error.code())) {
+                steps.journal().requireNotCancelled();
+            }
+            throw error;
+        }
+        steps.journal().requireNotCancelled();
     }
 
     private boolean isOver(@Nullable Limit limit) {
