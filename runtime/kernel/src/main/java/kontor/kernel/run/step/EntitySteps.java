@@ -251,7 +251,6 @@ public final class EntitySteps {
 
     /** Lists entities; the one with which they have {@code enoughBytes} is the last. */
     public List<JsonNode> list(NounModel noun, Filter filter, List<Sort<?>> sort, int limit, long enoughBytes) {
-
         var request = Json.object().put("limit", limit);
         request.set("where", Filters.json(filter));
         request.set("sort", Json.of(sort));

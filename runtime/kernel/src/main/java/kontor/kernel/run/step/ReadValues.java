@@ -251,15 +251,17 @@ final class ReadValues {
                 || (state.createdAt() != null && state.createdAt().isAfter(listedAt));
     }
 
+    private DerivedFields derived() {
+        return steps.code().analysis().derivedBy(rule.name());
+    }
+
     boolean isFromLastRead(NounModel noun, String field) {
-        return steps.code().analysis().derivedBy(rule.name()).isFromLastRead(noun.name() + "." + field);
+        return derived().isFromLastRead(noun.name() + "." + field);
     }
 
     /** Returns the fields that {@code modify} may compute from something older than its own read. Their checks must not depend on whether they change. */
     Stream<String> indirectFields(NounModel noun) {
-        var derived = steps.has(Guarantee.NO_LOST_UPDATES)
-                ? steps.code().analysis().derivedBy(rule.name())
-                : DerivedFields.NONE;
+        var derived = steps.has(Guarantee.NO_LOST_UPDATES) ? derived() : DerivedFields.NONE;
         return noun.fields().stream().map(Shape.FieldShape::name).filter(field -> {
             var name = noun.name() + "." + field;
             return derived.fromEarlier().contains(name)
@@ -270,7 +272,7 @@ final class ReadValues {
 
     /** Such a field is checked against the run's queries instead of its read. */
     private boolean isOnlyTotal(NounModel noun, String field) {
-        return hasQueried && steps.code().analysis().derivedBy(rule.name()).isOnlyTotal(noun.name() + "." + field);
+        return hasQueried && derived().isOnlyTotal(noun.name() + "." + field);
     }
 
     void queried() {
@@ -278,7 +280,7 @@ final class ReadValues {
     }
 
     boolean isDerived(NounModel noun, String field) {
-        return steps.code().analysis().derivedBy(rule.name()).all().contains(noun.name() + "." + field);
+        return derived().all().contains(noun.name() + "." + field);
     }
 
     private static Stream<String> setBy(EntityKey entity, EntityCommand command) {

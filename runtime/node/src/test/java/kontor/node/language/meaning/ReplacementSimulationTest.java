@@ -23,8 +23,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 import kontor.node.language.words.$;
@@ -46,9 +44,6 @@ import org.junit.jupiter.api.Test;
 class ReplacementSimulationTest {
     private static final String ID = VirtualRecital.ID;
     private static final Retry PATIENT = new Retry(100, Duration.ofMinutes(1), Duration.ofMinutes(2));
-
-    /** The numbers whose partner has been down once. Each seed has numbers of its own. */
-    private static final Set<Integer> FAILED = ConcurrentHashMap.newKeySet();
 
     private static final List<Class<? extends Business>> BUSINESSES =
             List.of(Plain1.class, Plain2.class, Limited1.class, Limited2.class, Throttled1.class, Throttled2.class);
