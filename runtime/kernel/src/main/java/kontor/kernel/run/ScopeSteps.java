@@ -67,12 +67,12 @@ final class ScopeSteps {
                 steps.sleep(limit.until());
             }
         };
-        boolean hasFinished =
-                branches.scope(body, all.isEmpty() && limit == null ? List.of(guarded) : List.of(guarded, watcher));
-        if (!hasFinished && !all.isEmpty()) {
-            var _ = waits.takeArrived(all, (_, message) -> counts.test(message));
-        }
-        return hasFinished;
+        return branches.scope(
+                body, all.isEmpty() && limit == null ? List.of(guarded) : List.of(guarded, watcher), () -> {
+                    if (!all.isEmpty()) {
+                        var _ = waits.takeArrived(all, (_, message) -> counts.test(message));
+                    }
+                });
     }
 
     private void runUnlessCancelled(Task body) throws Exception {

@@ -96,9 +96,10 @@ public final class BranchSteps {
      * Runs the branches of a scope until one of them ends, and returns whether that is the first one, and has completed.
      *
      * @param code the author's lambda
+     * @param takeCancellation takes the message that has cancelled the body
      */
     @SuppressWarnings("NullAway") // Void has only null.
-    public boolean scope(Object code, List<Task> bodies) {
+    public boolean scope(Object code, List<Task> bodies, Runnable takeCancellation) {
         var items = List.of("body", "cancellation").subList(0, bodies.size());
         Answer<String, Void> body = item -> {
             bodies.get(items.indexOf(item)).run();
@@ -119,11 +120,21 @@ public final class BranchSteps {
         try {
             outcomes.requireEnoughOrCancelled();
         } catch (KontorException error) {
-            StoppedBody.takeMessages(step, host, steps);
+            StoppedBody.remains(step, host, steps).takeMessages();
             throw error;
         }
-        if (outcomes.result(0) == null && StoppedBody.takeMessages(step, host, steps) instanceof String thrown) {
-            outcomes.requireLateBody(thrown);
+        if (outcomes.result(0) == null) {
+            var remains = StoppedBody.remains(step, host, steps);
+            try {
+                if (remains.thrown() instanceof String thrown) {
+                    outcomes.requireLateBody(thrown);
+                }
+                // The body may have received the same message. Once that is taken, a later one would pass for the
+                // cancellation.
+                takeCancellation.run();
+            } finally {
+                remains.takeMessages();
+            }
         }
         var _ = value(outcomes.result(0), Void.class, form);
         return outcomes.result(0) != null;

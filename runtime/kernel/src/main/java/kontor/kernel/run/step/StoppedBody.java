@@ -5,6 +5,7 @@ import java.util.stream.IntStream;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.BranchPlan;
+import kontor.kernel.run.Branches;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
@@ -12,6 +13,7 @@ import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.WaitKey;
 import kontor.kernel.run.replay.SeenMessages;
 import kontor.kernel.run.replay.Steps;
+import kontor.kernel.run.replay.StoreRefusal;
 import kontor.kernel.run.replay.Values;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
@@ -36,12 +38,24 @@ final class StoppedBody {
         this.steps = steps;
     }
 
-    /** Takes them, as a step, for the scope at an earlier step. Returns the run of the body if that has refused or failed; otherwise null. */
-    static @Nullable String takeMessages(int scope, RunHost host, Steps steps) {
+    /** What the body has left, as its scope has recorded it. */
+    record Remains(JsonNode found, Steps steps) {
+        /** Returns the run of the body if that has refused or failed; otherwise null. */
+        @Nullable
+        String thrown() {
+            return found.path(THROWN).textValue();
+        }
+
+        void takeMessages() {
+            steps.seen().takeFrom(found, steps::currentNameOf);
+        }
+    }
+
+    /** Reads them, as a step, for the scope at an earlier step. */
+    static Remains remains(int scope, RunHost host, Steps steps) {
         var found = steps.read(
                 StepKind.RECEIVED, "", Json.object(), _ -> new Done(new StoppedBody(host, steps).read(scope)));
-        steps.seen().takeFrom(Values.done(found), steps::currentNameOf);
-        return Values.done(found).path(THROWN).textValue();
+        return new Remains(Values.done(found), steps);
     }
 
     private JsonNode read(int scope) {
@@ -65,18 +79,20 @@ final class StoppedBody {
         var own = branch.steps().stream()
                 .takeWhile(step -> !StepKind.UNDOING.is(step))
                 .toList();
-        int lastAct = own.stream()
-                .filter(StoppedBody::isAct)
-                .mapToInt(StepRecord::index)
-                .max()
-                .orElse(-1);
+        var lastAct = own.reversed().stream().filter(StoppedBody::isAct).findFirst();
         for (var step : own) {
+            boolean isHandled = hasThrown
+                    || lastAct.filter(act -> step.index() < act.index()).isPresent();
             if (StepKind.ALL.is(step)) {
-                visitBranches(branch.run().id(), step);
-            } else if (step.outcome() instanceof Done(var value)
-                    && !value.isNull()
-                    && (hasThrown || step.index() < lastAct)) {
-                take(step, value);
+                visitBranches(branch.run().id(), step, isHandled);
+            } else if (step.outcome() instanceof Done(var value) && !value.isNull()) {
+                if (isHandled) {
+                    take(step, value);
+                } else if (StepKind.BRANCH.is(step)
+                        && lastAct.filter(StepKind.FIRST::is).isPresent()) {
+                    StoreRefusal.await(host, host.store().parked(Branches.runOf(step)))
+                            .ifPresent(this::visit);
+                }
             }
         }
     }
@@ -85,10 +101,10 @@ final class StoppedBody {
         return StepKind.of(step).hasEffect() || StepKind.NEXT.is(step) || StepKind.SLEEP.is(step);
     }
 
-    /** The branches of a call that has ended have reported their messages, except for a stopped scope. */
-    private void visitBranches(String parent, StepRecord call) {
+    /** The results of a call that the body has acted on name their messages, except for a stopped scope. */
+    private void visitBranches(String parent, StepRecord call, boolean isHandled) {
         var plan = BranchPlan.of(call);
-        if (call.outcome() == null || plan.others() == BranchPlan.Others.STOPPED_WITH_COMMANDS) {
+        if (!isHandled || call.outcome() == null || plan.others() == BranchPlan.Others.STOPPED_WITH_COMMANDS) {
             IntStream.range(0, plan.count()).forEach(item -> visit(EachPage.id(parent, call.index(), item)));
         }
     }
