@@ -273,7 +273,8 @@ public final class RowChanges<X extends Exception> {
         if (step != null && step.outcome() == null) {
             changed.put(step.index(), step.ended(answered.outcome(), answered.at()));
             var run = run(answered.run());
-            if (Transition.ANSWER.appliesTo(run.phase())) {
+            // The late answer to an abandoned step must not end a wait of the compensation.
+            if (step.endedAt() == null && Transition.ANSWER.appliesTo(run.phase())) {
                 move(Transition.ANSWER.apply(run, PreviousAttempt.SUSPENDED).until(RunState.RUNNING, answered.at()));
             }
         }

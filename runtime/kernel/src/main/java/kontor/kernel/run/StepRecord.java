@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param request the request, as far as it is worth showing
  * @param outcome its outcome; null while it is under way (asleep, waiting, a connector being called)
  * @param startedAt when it first began
- * @param endedAt when its outcome was known
+ * @param endedAt when its outcome was known, or when the run stopped waiting for it
  * @param attempts the number of its attempts
  */
 public record StepRecord(
@@ -40,6 +40,12 @@ public record StepRecord(
     /** Returns a copy with this outcome. */
     public StepRecord ended(Outcome known, Instant at) {
         return new StepRecord(index, kind, target, hash, request, known, startedAt, at, attempts);
+    }
+
+    /** Returns this open step as one whose outcome the run does not wait for any longer. */
+    @ApiStatus.Internal
+    public StepRecord abandoned(Instant at) {
+        return new StepRecord(index, kind, target, hash, request, null, startedAt, at, attempts);
     }
 
     /** Whether the step has used up its own attempts. Unlike other refusals, that does not say that it had no effect. */

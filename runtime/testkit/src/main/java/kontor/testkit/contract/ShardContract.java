@@ -237,6 +237,20 @@ public interface ShardContract extends StoreUnderTest {
     }
 
     @Test
+    default void theAnswerToAnAbandonedStepIsKeptAndTheRunWaitsOn() {
+        var message = message("m-1", "x", 1);
+        var run = run("r-1", 3, message, RunState.WAITING, at(5000));
+        accepted(1, run, message);
+        record(3, 2, new ShardEvent.Stepped("r-1", List.of(openStep(0, 1))));
+        record(3, 3, new ShardEvent.Stepped("r-1", List.of(openStep(0, 1).abandoned(at(2)), openStep(1, 3))));
+        var late = new Outcome.Done(Json.object().put("n", 1));
+        record(3, 4, new ShardEvent.Answered("r-1", 0, late, at(7)));
+        var parked = got(store().parked("r-1")).orElseThrow();
+        assertThat(parked.run()).isEqualTo(run);
+        assertThat(parked.steps().getFirst().outcome()).isEqualTo(late);
+    }
+
+    @Test
     default void aStepRecordedAgainReplacesWhatWasThere() {
         var message = message("m-1", "x", 1);
         accepted(1, run("r-1", 3, message, RunState.RUNNING, null), message);

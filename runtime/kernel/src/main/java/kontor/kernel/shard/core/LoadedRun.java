@@ -40,6 +40,7 @@ public final class LoadedRun {
 
     private int last = -1;
     private @Nullable StepRecord lastCommand;
+    private @Nullable StepRecord lastWait;
     private StepKind lastKind = StepKind.UNKNOWN;
     private @Nullable StepRecord task;
     private boolean undos;
@@ -83,6 +84,9 @@ public final class LoadedRun {
         }
         if (StepKind.ASK.is(step)) {
             lastCommand = step;
+        }
+        if (StepKind.ASK.is(step) || StepKind.NEXT.is(step)) {
+            lastWait = step;
         }
         if (step.outcome() == null) {
             open.add(step.index());
@@ -214,6 +218,11 @@ public final class LoadedRun {
     /** The index after its last step, which a new marker takes. */
     public int nextStep() {
         return last + 1;
+    }
+
+    /** Returns the step at which it waits for a reply or an event; null if there is none. */
+    public @Nullable StepRecord openWait() {
+        return lastWait != null && open.contains(lastWait.index()) ? lastWait : null;
     }
 
     /** The first step whose outcome is not known; the next index if all are known. */

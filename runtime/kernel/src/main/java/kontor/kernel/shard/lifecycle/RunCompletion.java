@@ -29,6 +29,7 @@ import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Undo;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.Effect;
@@ -220,7 +221,10 @@ public final class RunCompletion {
         if (stopped != null) {
             stopped.addTo(marker);
         }
-        out.event(new ShardEvent.Stepped(loaded.run.id(), List.of(marker)));
+        var steps = loaded.openWait() instanceof StepRecord wait
+                ? List.of(wait.abandoned(now.date()), marker)
+                : List.of(marker);
+        out.event(new ShardEvent.Stepped(loaded.run.id(), steps));
         runs.compensate(loaded, error, now.clock(), out);
     }
 

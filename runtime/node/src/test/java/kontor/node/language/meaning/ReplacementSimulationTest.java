@@ -49,88 +49,69 @@ class ReplacementSimulationTest {
             List.of(Plain1.class, Plain2.class, Limited1.class, Limited2.class, Throttled1.class, Throttled2.class);
 
     static final class Plain1 implements Business {
-        final Rule replace = on($.Recital.cued, ReplacementSimulationTest::reserve)
-                .cancelOn($.Recital.cued)
-                .cancelOn($.Recital.halted)
-                .retry(PATIENT);
-        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest)
-                .retry(PATIENT)
-                .parallel();
-        final Rule resume = on($.Recital.resumed, state -> hold(state.from())).retry(PATIENT);
-        final Rule answer =
-                on($.Recital.begun, asked -> send($.Recital.prompted, new Recital.Cue(ID, (int) asked.seed())));
+        final Rule replace = replacing();
+        final Rule rest = resting();
+        final Rule resume = resuming();
+        final Rule answer = answering();
     }
 
     static final class Limited1 implements Business {
-        final Rule replace = on($.Recital.cued, ReplacementSimulationTest::reserve)
-                .cancelOn($.Recital.cued)
-                .cancelOn($.Recital.halted)
-                .retry(PATIENT)
-                .concurrency(1);
-        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest)
-                .retry(PATIENT)
-                .parallel();
-        final Rule resume = on($.Recital.resumed, state -> hold(state.from())).retry(PATIENT);
-        final Rule answer =
-                on($.Recital.begun, asked -> send($.Recital.prompted, new Recital.Cue(ID, (int) asked.seed())));
+        final Rule replace = replacing().concurrency(1);
+        final Rule rest = resting();
+        final Rule resume = resuming();
+        final Rule answer = answering();
     }
 
     static final class Throttled1 implements Business {
-        final Rule replace = on($.Recital.cued, ReplacementSimulationTest::reserve)
-                .cancelOn($.Recital.cued)
-                .cancelOn($.Recital.halted)
-                .retry(PATIENT)
-                .throttle(new Rate(2, minutes(1)));
-        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest)
-                .retry(PATIENT)
-                .parallel();
-        final Rule resume = on($.Recital.resumed, state -> hold(state.from())).retry(PATIENT);
-        final Rule answer =
-                on($.Recital.begun, asked -> send($.Recital.prompted, new Recital.Cue(ID, (int) asked.seed())));
+        final Rule replace = replacing().throttle(new Rate(2, minutes(1)));
+        final Rule rest = resting();
+        final Rule resume = resuming();
+        final Rule answer = answering();
     }
 
     @KontorEdition(2)
     static final class Plain2 implements Business {
-        final Rule replace = on($.Recital.cued, ReplacementSimulationTest::reserve)
-                .cancelOn($.Recital.cued)
-                .cancelOn($.Recital.halted)
-                .retry(PATIENT);
-        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest)
-                .retry(PATIENT)
-                .parallel();
-        final Rule resume = on($.Recital.resumed, state -> hold(state.from())).retry(PATIENT);
-        final Rule answer =
-                on($.Recital.begun, asked -> send($.Recital.prompted, new Recital.Cue(ID, (int) asked.seed())));
+        final Rule replace = replacing();
+        final Rule rest = resting();
+        final Rule resume = resuming();
+        final Rule answer = answering();
     }
 
     @KontorEdition(2)
     static final class Limited2 implements Business {
-        final Rule replace = on($.Recital.cued, ReplacementSimulationTest::reserve)
-                .cancelOn($.Recital.cued)
-                .cancelOn($.Recital.halted)
-                .retry(PATIENT)
-                .concurrency(1);
-        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest)
-                .retry(PATIENT)
-                .parallel();
-        final Rule resume = on($.Recital.resumed, state -> hold(state.from())).retry(PATIENT);
-        final Rule answer =
-                on($.Recital.begun, asked -> send($.Recital.prompted, new Recital.Cue(ID, (int) asked.seed())));
+        final Rule replace = replacing().concurrency(1);
+        final Rule rest = resting();
+        final Rule resume = resuming();
+        final Rule answer = answering();
     }
 
     @KontorEdition(2)
     static final class Throttled2 implements Business {
-        final Rule replace = on($.Recital.cued, ReplacementSimulationTest::reserve)
+        final Rule replace = replacing().throttle(new Rate(2, minutes(1)));
+        final Rule rest = resting();
+        final Rule resume = resuming();
+        final Rule answer = answering();
+    }
+
+    private static Rule.On<Recital.Cue> replacing() {
+        return on($.Recital.cued, ReplacementSimulationTest::reserve)
                 .cancelOn($.Recital.cued)
                 .cancelOn($.Recital.halted)
-                .retry(PATIENT)
-                .throttle(new Rate(2, minutes(1)));
-        final Rule rest = on($.Recital.rest, ReplacementSimulationTest::rest)
+                .retry(PATIENT);
+    }
+
+    private static Rule resting() {
+        return on($.Recital.rest, ReplacementSimulationTest::rest)
                 .retry(PATIENT)
                 .parallel();
-        final Rule resume = on($.Recital.resumed, state -> hold(state.from())).retry(PATIENT);
-        final Rule answer =
-                on($.Recital.begun, asked -> send($.Recital.prompted, new Recital.Cue(ID, (int) asked.seed())));
+    }
+
+    private static Rule resuming() {
+        return on($.Recital.resumed, state -> hold(state.from())).retry(PATIENT);
+    }
+
+    private static Rule answering() {
+        return on($.Recital.begun, asked -> send($.Recital.prompted, new Recital.Cue(ID, (int) asked.seed())));
     }
 
     private static void reserve(Recital.Cue cue) {
@@ -207,7 +188,7 @@ class ReplacementSimulationTest {
     @Test
     @Simulator
     void noRunBeginsBeforeTheOneThatItReplacesHasCompensated() {
-        Seeds.first(120, 1119755171, 216383483).forEach(ReplacementSimulationTest::simulate);
+        Seeds.first(120, 1119755171, 216383483, 550903105).forEach(ReplacementSimulationTest::simulate);
     }
 
     private static void simulate(long seed) {
