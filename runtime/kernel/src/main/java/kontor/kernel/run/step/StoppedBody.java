@@ -1,6 +1,7 @@
 package kontor.kernel.run.step;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.stream.IntStream;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
@@ -76,9 +77,7 @@ final class StoppedBody {
     }
 
     private void visit(ActiveRun branch) {
-        var own = branch.steps().stream()
-                .takeWhile(step -> !StepKind.UNDOING.is(step))
-                .toList();
+        var own = withoutCompensation(branch);
         var lastAct = own.reversed().stream().filter(StoppedBody::isAct).findFirst();
         for (var step : own) {
             boolean isHandled = hasThrown
@@ -95,6 +94,17 @@ final class StoppedBody {
                 }
             }
         }
+    }
+
+    // A run that an operator has retried to completion went on after its compensation.
+    private static List<StepRecord> withoutCompensation(ActiveRun branch) {
+        int end = branch.steps().stream()
+                .filter(step -> StepKind.UNDOING.is(step) || StepKind.UNDONE.is(step))
+                .filter(_ -> branch.run().state() != RunState.COMPLETED)
+                .mapToInt(StepRecord::index)
+                .max()
+                .orElse(Integer.MAX_VALUE);
+        return branch.steps().stream().filter(step -> step.index() < end).toList();
     }
 
     private static boolean isAct(StepRecord step) {

@@ -42,7 +42,8 @@ class DrawnProgramsTest {
     @Test
     @Simulator
     void withChoicesUnderFaults() {
-        Seeds.first(SEEDS / 2, 1150012888, 964847502, 1328841651, 303330910).forEach(seed -> simulate(seed, true));
+        Seeds.first(SEEDS / 2, 1150012888, 964847502, 1328841651, 303330910, 1440707623)
+                .forEach(seed -> simulate(seed, true));
     }
 
     static Class<? extends Business> business(long seed) {
