@@ -65,4 +65,9 @@ public final class Templates implements Renderer {
         var mail = templates.render(template, data);
         return new Rendered(mail.subject(), mail.text(), mail.html());
     }
+
+    @Override
+    public String text(String file, Map<String, ?> data) {
+        return templates.text(file, data);
+    }
 }

@@ -1,6 +1,8 @@
 package kontor.ingress;
 
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import kontor.kernel.file.NoFiles;
 import kontor.kernel.file.ServedFiles;
@@ -8,6 +10,8 @@ import kontor.kernel.lint.Flow.Does;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.release.Inventory;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param webhooks the node's webhooks
  * @param files the node's files
  * @param foresight the node's forecasts; null if it makes none
+ * @param texts renders the file of a template with values
  */
 public record Deployed(
         Model model,
@@ -26,7 +31,22 @@ public record Deployed(
         @Nullable Inventory inventory,
         Webhooks webhooks,
         ServedFiles files,
-        @Nullable Foresight foresight) {
+        @Nullable Foresight foresight,
+        BiFunction<String, Map<String, ?>, String> texts) {
+    /** Creates one without templates. */
+    public Deployed(
+            Model model,
+            Function<RuleModel, List<Does>> does,
+            @Nullable Inventory inventory,
+            Webhooks webhooks,
+            ServedFiles files,
+            @Nullable Foresight foresight) {
+        this(model, does, inventory, webhooks, files, foresight, (file, _) -> {
+            throw new KontorException(
+                    Code.NO_TEMPLATE, "there is no template '" + file + "'; this server was given none");
+        });
+    }
+
     /** Creates one without forecasts. */
     public Deployed(
             Model model,
@@ -50,16 +70,21 @@ public record Deployed(
 
     /** Returns a copy with these webhooks. */
     public Deployed with(Webhooks other) {
-        return new Deployed(model, does, inventory, other, files, foresight);
+        return new Deployed(model, does, inventory, other, files, foresight, texts);
     }
 
     /** Returns a copy with these files. */
     public Deployed withFiles(ServedFiles other) {
-        return new Deployed(model, does, inventory, webhooks, other, foresight);
+        return new Deployed(model, does, inventory, webhooks, other, foresight, texts);
     }
 
     /** Returns a copy with these forecasts. */
     public Deployed withForesight(Foresight other) {
-        return new Deployed(model, does, inventory, webhooks, files, other);
+        return new Deployed(model, does, inventory, webhooks, files, other, texts);
+    }
+
+    /** Returns a copy with these templates. */
+    public Deployed withTexts(BiFunction<String, Map<String, ?>, String> other) {
+        return new Deployed(model, does, inventory, webhooks, files, foresight, other);
     }
 }

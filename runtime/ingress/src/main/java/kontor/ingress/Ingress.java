@@ -31,6 +31,7 @@ import kontor.ingress.routes.entities.DecisionRoutes;
 import kontor.ingress.routes.entities.FileRoutes;
 import kontor.ingress.routes.entities.HistoryRoutes;
 import kontor.ingress.routes.entities.ImportRoutes;
+import kontor.ingress.routes.entities.PageRoutes;
 import kontor.ingress.routes.entities.SandboxRoute;
 import kontor.ingress.routes.entities.SearchRoutes;
 import kontor.ingress.routes.entities.TransactionRoutes;
@@ -343,7 +344,8 @@ public final class Ingress implements AutoCloseable {
             routes.addAll(new DecisionRoutes(context, signatures, anonymous).routes());
             routes.addAll(new UnsubscribeRoutes(context, signatures.signer(), anonymous).routes());
         }
-        routes.addAll(new CheckoutRoutes(context, anonymous).routes());
+        routes.addAll(new CheckoutRoutes(context, anonymous, deployed.texts()).routes());
+        routes.addAll(new PageRoutes(context, anonymous).routes());
         routes.addAll(new RunsRoutes(context, replies).routes());
         routes.addAll(new JobsRoutes(context, () -> jobs).routes());
         routes.addAll(new SchedulesRoutes(context, replies).routes());

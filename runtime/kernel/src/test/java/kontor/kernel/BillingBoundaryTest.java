@@ -22,7 +22,7 @@ class BillingBoundaryTest {
 
     private static final String KNOWN = """
             AddedComponents Admission BillingWrites BuiltInRows CheckoutWords Entities Flow HttpWrite Impersonal
-            IssuedInvoices JournalName MethodKey Model Names NumberingWords PaymentWrites ReconciliationWords SdkCalls StripeCheckout
+            IssuedInvoices JournalName MethodKey Model Names NumberingWords PaymentWrites ReconciliationWords StripeCheckout
             StripeRecords WaitCases WaitScan
             """;
 

@@ -10,6 +10,7 @@ import kontor.connectors.KeysConnector;
 import kontor.connectors.MailConnector;
 import kontor.connectors.Renderer;
 import kontor.connectors.SlackConnector;
+import kontor.connectors.TemplatesConnector;
 import kontor.connectors.ai.AiConnector;
 import kontor.connectors.ai.MiniLm;
 import kontor.ingress.Ingress;
@@ -218,6 +219,7 @@ public final class KontorNode implements AutoCloseable {
                 parts.links().forLists(signatures.signer())));
         connectors.add(new SlackConnector(settings.slack()));
         connectors.add(new KeysConnector());
+        connectors.add(new TemplatesConnector(templates, parts.links()::address));
         connectors.add(parts.webhooks().connector());
         connectors.add(new AiConnector(settings.ai(), embedder));
         return connectors;

@@ -6,7 +6,9 @@ import java.time.Instant;
 import java.time.Period;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Currency;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedCollection;
 import java.util.function.Supplier;
@@ -20,6 +22,8 @@ import kontor.sdk.Lambdas.StepBody;
 import kontor.sdk.Lambdas.StepTask;
 import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
+import kontor.sdk.builtin.$;
+import kontor.sdk.builtin.Email;
 import kontor.sdk.spi.Collector;
 import kontor.sdk.spi.InsideStep;
 import kontor.sdk.spi.Run;
@@ -37,6 +41,7 @@ import kontor.sdk.words.FailedRun;
 import kontor.sdk.words.From;
 import kontor.sdk.words.Heartbeat;
 import kontor.sdk.words.Joined;
+import kontor.sdk.words.Money;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Schedule;
 import kontor.sdk.words.SelectCase;
@@ -158,6 +163,11 @@ public final class Do {
     /** Sends an action. The action is durable once this method returns. Refused if no rule carries it out. */
     public static <P> Receipt send(Action<P> action, P payload) {
         return Run.current().act(action, payload, null);
+    }
+
+    /** Sends an email, like {@code send($.Email.send, mail)}. */
+    public static Receipt send(Email.Mail mail) {
+        return send($.Email.send, mail);
     }
 
     /** Sends an action at a later time. */
@@ -801,5 +811,15 @@ public final class Do {
     /** Parses an amount of money in decimal notation: {@code money("29.90")}. */
     public static BigDecimal money(String amount) {
         return new BigDecimal(amount);
+    }
+
+    /** Returns an amount in the currency of an ISO 4217 code: {@code money("29.90", "CHF")}. */
+    public static Money money(String amount, String currency) {
+        return new Money(money(amount), Currency.getInstance(currency.strip().toUpperCase(Locale.ROOT)));
+    }
+
+    /** Returns an amount in euros: {@code eur("29.90")}. */
+    public static Money eur(String amount) {
+        return money(amount, "EUR");
     }
 }

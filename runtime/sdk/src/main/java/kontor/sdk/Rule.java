@@ -91,6 +91,7 @@ public abstract sealed class Rule {
         private final boolean answers;
         private final Object lambda;
         private @Nullable Test<P> when;
+        private @Nullable Test<P> restriction;
         private boolean parallel;
         private boolean inOrder;
         private final FlowOptions<P> flow = new FlowOptions<>();
@@ -160,6 +161,19 @@ public abstract sealed class Rule {
         public On<P> when(Test<P> test) {
             this.when = test;
             return this;
+        }
+
+        /** Adds a test that {@link #when(Test)} does not replace, for a library that creates a rule and hands it to its caller. */
+        public On<P> restrictedTo(Test<P> test) {
+            this.restriction = both(restriction, test);
+            return this;
+        }
+
+        private static <P> @Nullable Test<P> both(@Nullable Test<P> first, @Nullable Test<P> second) {
+            if (first == null || second == null) {
+                return first == null ? second : first;
+            }
+            return payload -> first.test(payload) && second.test(payload);
         }
 
         /** Lets runs for the same subject overlap. By default they take turns. */
@@ -359,7 +373,7 @@ public abstract sealed class Rule {
         }
 
         public @Nullable Test<P> when() {
-            return when;
+            return both(restriction, when);
         }
 
         public boolean isParallel() {

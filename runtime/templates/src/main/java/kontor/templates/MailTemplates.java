@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.Email;
 import kontor.sdk.spi.Code;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Renders mail templates with Pebble. docs/mail.md describes their form. */
 public final class MailTemplates {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
+    private static final Pattern FILE = Pattern.compile("(" + NAME + ")(\\.txt|\\.html)");
     // Far above any sensible mail; a template that loops must not fill the memory.
     private static final int MAX_CHARACTERS = 1_000_000;
 
@@ -82,13 +84,38 @@ public final class MailTemplates {
                     Code.NO_TEMPLATE,
                     "'" + template + "' is not a template name; expected letters, digits, _ and -, as 'trial-ending'");
         }
-        var text = template + ".txt";
-        var markup = template + ".html";
+        var name = inLanguage(template, ".txt", data);
+        var text = name + ".txt";
+        var markup = name + ".html";
         files.require(template, text);
         var subject = part(plain, template, TemplateFiles.subjectOf(text), data);
         var body = part(plain, template, TemplateFiles.bodyOf(text), data);
         var rich = files.resourceExists(markup) ? part(html, template, markup, data) : null;
         return new Rendered(subject.strip().replaceAll("\\s+", " "), body.strip() + "\n", rich);
+    }
+
+    /** Renders a file that has no subject, such as a page. Refused like {@link #render}. */
+    public String text(String file, Map<String, ?> data) {
+        var parts = FILE.matcher(file);
+        if (!parts.matches()) {
+            throw new KontorException(
+                    Code.NO_TEMPLATE,
+                    "'" + file
+                            + "' is not the file of a template; expected a name like 'receipt.html' or 'receipt.txt'");
+        }
+        var found = inLanguage(parts.group(1), parts.group(2), data) + parts.group(2);
+        files.require(file, found);
+        return part(file.endsWith(".html") ? html : plain, file, found, data);
+    }
+
+    /** Returns the name of the template that is closest to the reader's language, such as {@code welcome.de}. */
+    private String inLanguage(String template, String suffix, Map<String, ?> data) {
+        var locale = locale(template, data);
+        return Stream.of(locale.toLanguageTag(), locale.getLanguage())
+                .map(language -> template + "." + language)
+                .filter(name -> files.resourceExists(name + suffix))
+                .findFirst()
+                .orElse(template);
     }
 
     private static String part(PebbleEngine engine, String template, String part, Map<String, ?> data) {

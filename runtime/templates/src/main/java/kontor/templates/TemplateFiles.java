@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -29,11 +30,12 @@ final class TemplateFiles implements Loader<TemplateFiles.Source> {
     private static final String SUBJECT = "#subject";
     private static final String BODY = "#body";
     private static final String FIRST_LINE = "subject:";
+    private static final int MAX_REMEMBERED = 10_000;
 
     private final List<ClassLoader> businesses;
     private final @Nullable Path folder;
     private final MailTemplates.Decoder decoder;
-    private final Map<String, URI> onClassPath = new ConcurrentHashMap<>();
+    private final Map<String, Optional<URI>> onClassPath = new ConcurrentHashMap<>();
 
     TemplateFiles(List<ClassLoader> businesses, @Nullable Path folder, MailTemplates.Decoder decoder) {
         this.decoder = decoder;
@@ -97,17 +99,21 @@ final class TemplateFiles implements Loader<TemplateFiles.Source> {
         } catch (IOException e) {
             throw new LoaderException(e, "cannot look at " + file + " in " + folder);
         }
-        return new Source(name, onClassPath.computeIfAbsent(file, this::find), 0);
+        // Readers choose their languages, so the names of missing files are remembered only up to a limit.
+        var place = onClassPath.size() < MAX_REMEMBERED
+                ? onClassPath.computeIfAbsent(file, this::find)
+                : onClassPath.getOrDefault(file, Optional.empty()).or(() -> find(file));
+        return new Source(name, place.orElse(null), 0);
     }
 
-    private @Nullable URI find(String file) {
+    private Optional<URI> find(String file) {
         for (var business : businesses) {
             var found = business.getResource(PREFIX + file);
             if (found != null) {
-                return URI.create(found.toString());
+                return Optional.of(URI.create(found.toString()));
             }
         }
-        return null;
+        return Optional.empty();
     }
 
     static String fileOf(String part) {

@@ -137,6 +137,9 @@ public final class OutsideWorld implements Outside {
         if (connector != null) {
             return connector.call(call.operation(), call.request(), call.key());
         }
+        if (mails != null && name.equals("templates.render")) {
+            return mails.rendered(call.request());
+        }
         var standard = defaults.to(call, time.get());
         return mails != null && name.equals("email.compose") ? mails.composed(call.request(), standard) : standard;
     }

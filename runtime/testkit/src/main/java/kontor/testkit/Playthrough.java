@@ -35,6 +35,7 @@ import kontor.kernel.run.Retention;
 import kontor.kernel.shard.Effect.Result;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.CheckoutLink;
+import kontor.sdk.pages.PageRequest;
 import kontor.testkit.memory.MemoryStore;
 import kontor.testkit.virtual.Chance;
 import kontor.testkit.virtual.Submission;
@@ -255,8 +256,10 @@ final class Playthrough {
 
     private void submit(String type, Object payload) {
         var inbound = inbound(type, payload);
-        // A story may play a provider's webhook, which no client can post to a node.
-        var internal = WebhookWords.isInternal(payload.getClass()) || payload instanceof CheckoutLink.Advance;
+        // A story may play a provider's webhook or a visit to a page, which no client can post to a node.
+        var internal = WebhookWords.isInternal(payload.getClass())
+                || payload instanceof CheckoutLink.Advance
+                || payload instanceof PageRequest;
         submissions.add(
                 node.submit(internal ? Admission.admitInternal(model, inbound) : Admission.admit(model, inbound)));
     }

@@ -66,6 +66,7 @@ public final class Rehearsal {
     private final ExportedRuns exported;
     private @Nullable Instant start;
     private boolean crashing;
+    private Function<Playthrough, List<String>> compared = StoryOutcome::of;
     private Model playedModel;
     private @Nullable Long crashSeed;
     private int orders;
@@ -242,6 +243,19 @@ public final class Rehearsal {
      * standard error and the transcript say how often.
      */
     public Rehearsal afterCrashAtEveryStep() {
+        return crashingAtEveryStep(StoryOutcome::of);
+    }
+
+    /**
+     * Like {@link #afterCrashAtEveryStep()}, but compares only what the function returns, such as the amounts of all charges. It suits a story whose runs
+     * race, so that a crash may change the order of their writes.
+     */
+    public Rehearsal afterCrashAtEveryStep(Function<Rehearsed, ?> outcome) {
+        return crashingAtEveryStep(play -> List.of(String.valueOf(outcome.apply(new Rehearsed(play)))));
+    }
+
+    private Rehearsal crashingAtEveryStep(Function<Playthrough, List<String>> outcome) {
+        compared = outcome;
         crashing = true;
         played = null;
         return this;
@@ -357,7 +371,7 @@ public final class Rehearsal {
         var playthrough = perform(chance);
         if (crashing) {
             provisions.files.play(true);
-            var without = StoryOutcome.of(playthrough);
+            var without = compared.apply(playthrough);
             var repetitions = new Repetitions();
             repetitions.add(playthrough);
             for (int point : chance.distinctPoints()) {
@@ -400,7 +414,7 @@ public final class Rehearsal {
         var chance = CrashAt.point(point);
         var playthrough = perform(chance);
         repetitions.add(playthrough);
-        var difference = StoryOutcome.difference(without, StoryOutcome.of(playthrough));
+        var difference = StoryOutcome.difference(without, compared.apply(playthrough));
         if (!difference.isEmpty()) {
             repetitions.notes().forEach(playthrough.transcript()::note);
             throw new AssertionError("the story ends differently when the node dies " + chance.point() + " (at "

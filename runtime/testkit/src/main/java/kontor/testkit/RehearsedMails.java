@@ -11,6 +11,7 @@ import java.util.Set;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.Email;
+import kontor.sdk.pages.Template;
 import kontor.templates.MailTemplates;
 
 /** Renders the emails of one play from the templates on the class path. */
@@ -58,6 +59,12 @@ final class RehearsedMails {
             System.err.println("warning: " + e.code() + " a node could not send an email: " + e.getMessage());
             return plain;
         }
+    }
+
+    /** Returns the answer to {@code templates.render}. */
+    JsonNode rendered(JsonNode request) {
+        var template = Objects.requireNonNull(Json.as(request, Template.class));
+        return Json.of(loaded().templates().text(template.file(), template.data()));
     }
 
     /** Fails if an email could not be rendered. */

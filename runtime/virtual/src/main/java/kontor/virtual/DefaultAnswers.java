@@ -57,6 +57,8 @@ public final class DefaultAnswers {
                 Json.of("https://kontor.invalid/unsubscribe/" + Ids.hash("rehearsed", Json.text(call.request())));
             case "slack.compose" -> composed(null, call.request().path("text").asText());
             case "email.deliver", "slack.deliver" -> Json.object().put("outcome", "sent");
+            case "templates.render" -> Json.of("");
+            case "templates.address" -> Json.of("https://kontor.invalid");
             case "keys.generate" -> key(call);
             case "keys.token" -> RandomTokens.token(seeded(call));
             case "keys.code" -> RandomTokens.code(call.request(), seeded(call));

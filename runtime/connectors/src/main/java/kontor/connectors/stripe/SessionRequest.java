@@ -9,7 +9,9 @@ import com.stripe.param.checkout.SessionCreateParams.PaymentIntentData;
 import com.stripe.param.checkout.SessionCreateParams.SetupIntentData;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import kontor.kernel.port.StripeCheckout;
 import kontor.kernel.port.StripeCheckout.NewSession;
 import okhttp3.HttpUrl;
@@ -37,6 +39,9 @@ final class SessionRequest {
                 .setCancelUrl(encoded(wanted.page().returnUrl()))
                 .setExpiresAt(expiry(wanted.expires(), now))
                 .putAllMetadata(metadata);
+        if (wanted.page().locale() instanceof Locale language) {
+            params.setLocale(pageLanguage(language));
+        }
         if (optsOut) {
             params.putExtraParam(MANAGED_PAYMENTS, Map.of("enabled", false));
         }
@@ -65,6 +70,15 @@ final class SessionRequest {
                 // The account's settings must not change the amount or the currency.
                 .setAdaptivePricing(AdaptivePricing.builder().setEnabled(false).build())
                 .build();
+    }
+
+    // Stripe refuses a language that its page does not have.
+    private static SessionCreateParams.Locale pageLanguage(Locale language) {
+        return Stream.of(language.toLanguageTag(), language.getLanguage())
+                .flatMap(tag -> Stream.of(SessionCreateParams.Locale.values())
+                        .filter(known -> known.getValue().equals(tag)))
+                .findFirst()
+                .orElse(SessionCreateParams.Locale.AUTO);
     }
 
     // Stripe takes only ASCII in a URL.

@@ -3,19 +3,24 @@ package kontor.ingress.http;
 import static kontor.kernel.text.Html.escape;
 
 import io.helidon.http.HeaderNames;
+import java.util.Locale;
 import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /** The frame of the pages behind secret links, for people without an account. They have no script, and load nothing. */
 @ApiStatus.Internal
 public final class PublicPage {
     private static final String POLICY =
             "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
-    private static final String RETRY_SECONDS = "10";
+
+    /** A business's own page may show its logo, and its forms may lead on to a payment provider. */
+    private static final String TEMPLATE_POLICY =
+            "default-src 'none'; style-src 'unsafe-inline'; img-src https: data:; base-uri 'none'; frame-ancestors 'none'";
+
+    public static final String RETRY_SECONDS = "10";
 
     private static final String HEAD = """
-            <!doctype html>
-            <html lang="en">
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <meta name="robots" content="noindex">
@@ -74,8 +79,24 @@ public final class PublicPage {
     /** Returns a page; the heading is text, and the content is HTML. */
     public static Reply page(int status, String heading, String content) {
         var rest = "<title>%1$s</title><main><h1>%1$s</h1>%2$s</main></html>".formatted(escape(heading), content);
-        return Reply.text(status, "text/html; charset=utf-8", HEAD + rest)
-                .with(HeaderNames.create("Content-Security-Policy"), POLICY)
+        return document(status, "en", rest, POLICY);
+    }
+
+    /** Returns a page around the output of a template. */
+    public static Reply rendered(int status, @Nullable Locale language, String html) {
+        return document(status, language == null ? "en" : language.toLanguageTag(), html + "</html>", TEMPLATE_POLICY);
+    }
+
+    public static Reply redirect(String url) {
+        return page(303, "Redirect", button(url, "Continue")).with(HeaderNames.LOCATION, url);
+    }
+
+    private static Reply document(int status, String language, String rest, String policy) {
+        return Reply.text(
+                        status,
+                        "text/html; charset=utf-8",
+                        "<!doctype html>\n<html lang=\"" + language + "\">\n" + HEAD + rest)
+                .with(HeaderNames.create("Content-Security-Policy"), policy)
                 .with(HeaderNames.create("X-Content-Type-Options"), "nosniff")
                 .with(HeaderNames.create("Referrer-Policy"), "no-referrer")
                 .with(HeaderNames.CACHE_CONTROL, "no-store");

@@ -33,6 +33,7 @@ import kontor.kernel.access.UnsubscribeSignatures;
 import kontor.kernel.message.TraceContext;
 import kontor.kernel.port.StripeCheckout;
 import kontor.sdk.KontorException;
+import kontor.sdk.pages.Pages;
 import kontor.sdk.spi.Causes;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -274,7 +275,9 @@ public final class RequestHandler implements Filter {
 
     private void write(RoutedReply routed, ServerRequest request, RoutingResponse response, Body body) {
         var path = request.prologue().uriPath().rawPath();
-        var isPage = path.startsWith(StripeCheckout.PATH) || path.startsWith(UnsubscribeSignatures.PATH);
+        var isPage = path.startsWith(StripeCheckout.PATH)
+                || path.startsWith(UnsubscribeSignatures.PATH)
+                || path.startsWith(Pages.PATH);
         var reply = (isPage ? PublicPage.insteadOfProblem(routed.reply) : routed.reply).uncachedByDefault();
         var headOnly = request.prologue().method().text().equals("HEAD");
         var isHttp1 = request.prologue().protocolVersion().startsWith("1");

@@ -40,7 +40,7 @@ final class BillingPeriods {
         }
         var draft = Invoicing.invoice(id, wanted, isCurrent);
         // A request that comes at the same time may get its number first.
-        var stored = known.orElseGet(() -> Numbering.store(draft, wanted.series()));
+        var stored = known.orElseGet(() -> Numbering.store(draft, wanted.series(), wanted.numberFormat()));
         var difference = difference(stored, draft, wanted.series());
         if (difference != null) {
             throw refuse("the account " + stored.account() + " has the invoice " + stored.id() + " of "

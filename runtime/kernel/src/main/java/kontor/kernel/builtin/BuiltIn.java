@@ -168,7 +168,8 @@ public final class BuiltIn implements Business {
         final Rule credit =
                 on($.Invoice.credit, wanted -> Crediting.credit(wanted)).inOrder();
 
-        final Rule issue = on($.Invoice.issue, wanted -> Numbering.issue(wanted.series(), wanted.draft()))
+        final Rule issue = on(
+                        $.Invoice.issue, wanted -> Numbering.issue(wanted.series(), wanted.draft(), wanted.format()))
                 .inOrder();
 
         final Rule charge = on($.Payment.charge, wanted -> Charging.charge(wanted.invoice()));

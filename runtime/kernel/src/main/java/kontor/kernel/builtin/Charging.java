@@ -109,7 +109,7 @@ final class Charging {
         VoidInvoices.requireRepaid(invoice);
         var payment = due(known, PaymentProgress.wanted(invoice));
         if (payment.link() != null) {
-            return besideLink(PaymentProgress.wanted(invoice), description(invoice));
+            return besideLink(PaymentProgress.wanted(invoice), PaymentTexts.ofInvoice(invoice));
         }
         // See Crediting for the order of these steps.
         var current = Run.current().mayFind() ? db.find($.Invoice, id).orElse(invoice) : invoice;
@@ -126,15 +126,7 @@ final class Charging {
             PaymentOutcomes.note(payment, unsent(payment, refusal));
             throw refusal;
         }
-        return take(payment, description(invoice));
-    }
-
-    static String description(Invoice invoice) {
-        return "Invoice " + Objects.requireNonNullElse(invoice.reference(), invoice.id());
-    }
-
-    static String orderDescription(String order) {
-        return "Order " + order;
+        return take(payment, PaymentTexts.ofInvoice(invoice));
     }
 
     /** Charges a payment that the customer has also been asked for. */
@@ -175,7 +167,7 @@ final class Charging {
         }
         if (paying.isEmpty()) {
             var payment = due(earlier.isEmpty() ? known : db.find($.Payment, order.order()), wanted);
-            var description = orderDescription(order.order());
+            var description = PaymentTexts.ofOrder(order.order(), null);
             if (payment.link() == null) {
                 take(payment, description);
             } else {

@@ -48,7 +48,7 @@ final class Crediting {
                 .filter(paid -> paid.status() == Invoice.Status.PAID && BALANCES.applies())
                 .flatMap(Crediting::paymentOf)
                 .map(PaymentBalance::current);
-        var note = Numbering.store(draft, wanted.series() == null ? invoice.series() : wanted.series());
+        var note = Numbering.store(draft, wanted.series() == null ? invoice.series() : wanted.series(), null);
         var credited = leave(invoice, left.add(note.amount()));
         boolean owesRefund = paymentOf(invoice)
                 .map(payment -> before.filter(balance -> balance.payment().equals(payment))

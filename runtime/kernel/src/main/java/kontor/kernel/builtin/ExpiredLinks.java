@@ -62,9 +62,9 @@ final class ExpiredLinks {
                 new CheckoutLink.Page(
                         isInvoice
                                 ? db.find($.Invoice, payment.id())
-                                        .map(Charging::description)
+                                        .map(PaymentTexts::ofInvoice)
                                         .orElse("")
-                                : Charging.orderDescription(payment.id()),
+                                : PaymentTexts.ofOrder(payment.id(), null),
                         false,
                         null),
                 new CheckoutLink.Progress(null, null, payment, booked, false, !isPaid, now(), null, null));

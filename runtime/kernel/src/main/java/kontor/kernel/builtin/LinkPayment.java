@@ -197,6 +197,9 @@ final class LinkPayment {
         var event =
                 new Payment.Unexpected(payment.id(), link.id, payment.account(), payment.amount(), payment.currency());
         link.events.add(() -> send($.Payment.unexpected, event));
+        if (Boolean.TRUE.equals(link.page.refundLateMoney())) {
+            link.events.add(() -> send($.Refund.process, event.refund()));
+        }
     }
 
     /** Gives the payment the payer and amount of another. No money may be on its way. */

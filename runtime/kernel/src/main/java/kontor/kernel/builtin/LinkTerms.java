@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Currency;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.CheckoutLink;
@@ -33,7 +34,8 @@ record LinkTerms(
         String account,
         @Nullable Currency currency,
         @Nullable Payment payment,
-        String description) {
+        String description,
+        @Nullable Locale locale) {
     // Stripe's limit for a value of metadata is 500.
     private static final int MAX_ID = 490;
     private static final int MAX_DAYS = 36_525;
@@ -49,7 +51,13 @@ record LinkTerms(
         var id = request.id();
         var customer = Objects.requireNonNull(request.customer());
         if (request.amount() == null) {
-            return new LinkTerms(request, customer, request.currency(), null, "Payment method");
+            return new LinkTerms(
+                    request,
+                    customer,
+                    request.currency(),
+                    null,
+                    PaymentTexts.ofMethod(request.locale()),
+                    request.locale());
         }
         var wanted = PaymentProgress.wanted(id, customer, request.amount(), request.currency(), null, id);
         var known = db.find($.Payment, id);
@@ -64,7 +72,13 @@ record LinkTerms(
                         throw LinkState.invalid(id, "was paid and refunded; give a new order an id of its own");
                     }
                 });
-        return new LinkTerms(request, customer, request.currency(), wanted, Charging.orderDescription(id));
+        return new LinkTerms(
+                request,
+                customer,
+                request.currency(),
+                wanted,
+                PaymentTexts.ofOrder(id, request.locale()),
+                request.locale());
     }
 
     private static void requireOwn(Payment payment, String id, String verb) {
@@ -126,12 +140,14 @@ record LinkTerms(
         if (invoice.status() == Invoice.Status.OPEN) {
             VoidInvoices.requireRepaid(invoice);
         }
+        var locale = request.locale() == null ? PaymentTexts.languageOf(invoice) : request.locale();
         return new LinkTerms(
                 request,
                 invoice.account(),
                 invoice.currency(),
                 PaymentProgress.wanted(invoice),
-                Charging.description(invoice));
+                PaymentTexts.ofInvoice(invoice, locale),
+                locale);
     }
 
     /** Returns the page; what the request leaves out stays as it is on an earlier one. */
@@ -141,7 +157,9 @@ record LinkTerms(
                         ? earlier.description()
                         : request.description(),
                 payment == null || Objects.requireNonNullElse(request.saveMethod(), earlier.saveMethod()),
-                request.returnUrl() == null ? earlier.returnUrl() : request.returnUrl());
+                request.returnUrl() == null ? earlier.returnUrl() : request.returnUrl(),
+                locale == null ? earlier.locale() : locale,
+                request.refundLateMoney() == null ? earlier.refundLateMoney() : request.refundLateMoney());
     }
 
     Instant expires() {

@@ -27,10 +27,13 @@ final class Numbering {
     private Numbering() {}
 
     /** Stores an invoice, under the next number of a series if one is given. */
-    static Invoice store(Invoice invoice, @Nullable String series) {
+    static Invoice store(Invoice invoice, @Nullable String series, @Nullable String format) {
+        if (series == null && format != null) {
+            throw refuse("the invoice has the number format '" + format + "', but no series; name one");
+        }
         return series == null
                 ? db.create($.Invoice, invoice)
-                : send($.Invoice.issue, new Invoice.Issue(series(series), invoice));
+                : send($.Invoice.issue, new Invoice.Issue(series(series), invoice, format));
     }
 
     /** Returns the name of a series, or refuses it. */
@@ -43,17 +46,22 @@ final class Numbering {
     }
 
     /** Stores the draft under the next number. Returns the invoice that has its id, if there is one. */
-    static Invoice issue(String series, Invoice draft) {
-        long number = last(series) + 1;
+    static Invoice issue(String series, Invoice draft, @Nullable String newFormat) {
+        var progress = progress(series);
+        var format = new ReferenceFormat(series, newFormat == null ? progress.format() : newFormat);
+        long number = progress.last() + 1;
         while (true) {
-            number = BALANCES.applies() ? free(series, number) : number;
+            number = BALANCES.applies() ? free(format, number) : number;
             if (number == Long.MIN_VALUE) {
                 throw refuse("the series '" + series + "' has reached the highest possible number; use another series");
             }
-            var invoice = numbered(draft, series, number);
+            var invoice = numbered(draft, format, number);
             if (db.tryCreate($.Invoice, invoice)) {
-                if (last(series) < number) {
-                    db.upsert($.InvoiceNumbering, new InvoiceNumbering(series, number));
+                var current = progress(series);
+                if (current.last() < number) {
+                    db.upsert(
+                            $.InvoiceNumbering,
+                            new InvoiceNumbering(series, number, newFormat == null ? current.format() : newFormat));
                 }
                 return invoice;
             }
@@ -61,14 +69,14 @@ final class Numbering {
             if (known.isPresent()) {
                 return known.get();
             }
-            number = Math.max(after(series, number), last(series) + 1);
+            number = Math.max(after(format, number), progress(series).last() + 1);
         }
     }
 
     /** Skips imported invoices, whose references may have any form. A new series continues after them. */
-    private static long free(String series, long number) {
-        var ofSeries = $.Invoice.series.is(series);
-        var isForeign = $.Invoice.reference.not(reference(series, number)).or($.Invoice.reference.missing());
+    private static long free(ReferenceFormat format, long number) {
+        var ofSeries = $.Invoice.series.is(format.series());
+        var isForeign = $.Invoice.reference.not(format.of(number)).or($.Invoice.reference.missing());
         if (number > 1 && db.count($.Invoice, where(ofSeries, $.Invoice.number.is(number), isForeign)) == 0) {
             return number;
         }
@@ -77,24 +85,20 @@ final class Numbering {
                 .orElse(number);
     }
 
-    private static long last(String series) {
-        return db.find($.InvoiceNumbering, series).map(InvoiceNumbering::last).orElse(0L);
+    private static InvoiceNumbering progress(String series) {
+        return db.find($.InvoiceNumbering, series).orElse(new InvoiceNumbering(series, 0));
     }
 
     // A reference is also refused while another write only holds its claim, and that write may still fail.
-    private static long after(String series, long refused) {
-        if (db.count($.Invoice, where($.Invoice.reference.is(reference(series, refused)))) > 0) {
+    private static long after(ReferenceFormat format, long refused) {
+        if (db.count($.Invoice, where($.Invoice.reference.is(format.of(refused)))) > 0) {
             return refused + 1;
         }
         sleep(seconds(1));
         return refused;
     }
 
-    private static String reference(String series, long number) {
-        return series + "-" + number;
-    }
-
-    private static Invoice numbered(Invoice draft, String series, long number) {
+    private static Invoice numbered(Invoice draft, ReferenceFormat format, long number) {
         return new Invoice(
                 draft.id(),
                 draft.account(),
@@ -108,9 +112,9 @@ final class Numbering {
                 draft.tax(),
                 draft.taxes(),
                 draft.rounding(),
-                series,
+                format.series(),
                 number,
-                reference(series, number),
+                format.of(number),
                 draft.details(),
                 draft.credited(),
                 draft.corrects(),

@@ -35,6 +35,12 @@ public final class Flow {
             Map.entry("upsert", ".updated"),
             Map.entry("delete", ".deleted"));
 
+    private static final List<Does> COLLECTING = List.of(
+            new Does("sends", "CheckoutLink.request"),
+            new Does("waits", "CheckoutLink.closed"),
+            new Does("sends", "CheckoutLink.cancel"),
+            new Does("sends", "Refund.process"));
+
     private final Wires wires;
     private final LinkedHashSet<Does> found = new LinkedHashSet<>();
     // The wire names of the verbs and nouns that have been loaded but not yet used, the last one on top.
@@ -108,6 +114,9 @@ public final class Flow {
                     loaded.push(verb);
                 }
             }
+            case InvokeInstruction call
+            when MethodKey.of(call).sendsMail() -> found.add(new Does("sends", "Email.send"));
+            case InvokeInstruction call when MethodKey.of(call).collectsOrder() -> found.addAll(COLLECTING);
             case InvokeInstruction call
             when MethodKey.of(call).waitsForLink() -> found.add(new Does("waits", "CheckoutLink.closed"));
             case InvokeInstruction call ->

@@ -24,9 +24,21 @@ record MethodKey(String owner, String name, String descriptor) {
                 method.methodType().stringValue());
     }
 
-    /** Whether this is {@code CheckoutLink.outcome}, which waits in code that no scan reads. */
+    /** Whether it waits for a checkout link, in code that no scan reads. */
     boolean waitsForLink() {
-        return owner.equals("kontor/sdk/builtin/CheckoutLink") && name.equals("outcome");
+        return (owner.equals("kontor/sdk/builtin/CheckoutLink") && name.equals("outcome")) || collectsOrder();
+    }
+
+    /** Whether this is {@code Request.collect}, which also sends messages and registers an undo. */
+    boolean collectsOrder() {
+        return owner.equals("kontor/sdk/builtin/CheckoutLink$Request") && name.equals("collect");
+    }
+
+    /** Whether this is the {@code send} that takes an email instead of a verb. */
+    boolean sendsMail() {
+        return owner.equals("kontor/sdk/Do")
+                && name.equals("send")
+                && descriptor.startsWith("(Lkontor/sdk/builtin/Email$Mail;");
     }
 
     /** Returns the methods that a dynamic call names: a lambda's body, or the target of a method reference. */

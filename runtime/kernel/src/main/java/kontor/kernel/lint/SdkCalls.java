@@ -22,8 +22,7 @@ final class SdkCalls {
             "kontor/sdk/Do.next",
             "kontor/sdk/Do.upon",
             "kontor/sdk/Do.after",
-            "kontor/sdk/Users.decide",
-            "kontor/sdk/builtin/CheckoutLink.outcome");
+            "kontor/sdk/Users.decide");
 
     private static final Set<String> CALLS = Set.of(
             "kontor/sdk/Do.step",
@@ -39,7 +38,7 @@ final class SdkCalls {
 
     /** Whether it sleeps, or waits for an event. */
     static boolean waits(MethodKey call) {
-        return WAITS.contains(call.owner() + "." + call.name());
+        return WAITS.contains(call.owner() + "." + call.name()) || call.waitsForLink();
     }
 
     /** Whether it works outside the node, and may therefore fail the attempt. Slack's send is a message. */
@@ -61,6 +60,7 @@ final class SdkCalls {
     /** Whether it sends a message of the vocabulary to other rules. */
     static boolean sendsVerb(MethodKey call) {
         return call.owner().equals(DO)
+                && !call.sendsMail()
                 && (call.name().equals("send") || call.name().equals("continueAs"));
     }
 

@@ -44,6 +44,6 @@ final class UndoScan {
     }
 
     private static boolean isUndo(MethodKey key) {
-        return key.name().equals("undo") && key.owner().startsWith("kontor/sdk/");
+        return (key.name().equals("undo") && key.owner().startsWith("kontor/sdk/")) || key.collectsOrder();
     }
 }

@@ -169,6 +169,9 @@ final class WaitScan implements Operands.Interpreter {
     }
 
     private void noteLink(MethodKey method, int line) {
+        if (method.collectsOrder()) {
+            verbs.addAll(List.of($.CheckoutLink.request.name(), $.Refund.process.name()));
+        }
         if (method.waitsForLink()) {
             note(mention($.CheckoutLink.closed.name()), new Fields(List.of(Condition.SUBJECT)), Filter.SAFE, line);
         }

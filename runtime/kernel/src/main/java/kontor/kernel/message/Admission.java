@@ -14,6 +14,7 @@ import kontor.kernel.model.VerbModel;
 import kontor.kernel.model.WebhookWords;
 import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.Invoice;
+import kontor.sdk.pages.PageRequest;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +95,10 @@ public final class Admission {
                     Code.NOT_SENDABLE,
                     "/type",
                     inbound.type() + " is sent by the node alone; send CheckoutLink.request or CheckoutLink.cancel");
+        }
+        if (verb.shape().type() == PageRequest.class) {
+            throw Refusal.at(
+                    Code.NOT_SENDABLE, "/type", inbound.type() + " is sent by the node alone; open the page's link");
         }
         if (!verb.external()) {
             throw Refusal.at(

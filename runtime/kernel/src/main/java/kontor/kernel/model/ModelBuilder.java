@@ -23,6 +23,8 @@ import kontor.sdk.Policy;
 import kontor.sdk.Rule;
 import kontor.sdk.Subject;
 import kontor.sdk.builtin.AgentExchange;
+import kontor.sdk.pages.PageRequest;
+import kontor.sdk.pages.PageResponse;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.EagerResource;
 import kontor.sdk.words.Command;
@@ -282,7 +284,9 @@ public final class ModelBuilder {
             lineage = lineage.with(Lineage.ofBusiness(Shapes.names(type, type.getSimpleName())));
         }
         found.names().forEach(names -> lineage = lineage.with(Lineage.named(names)));
-        found.rules().forEach((name, rule) -> rule(name, found.business().name(), edition, rule));
+        found.rules()
+                .forEach((name, rule) ->
+                        rule(name, found.business().name(), found.editions().getOrDefault(name, edition), rule));
         resources.putAll(found.resources());
         migrations.putAll(found.migrations());
         found.policies().forEach((name, policy) -> {
@@ -302,17 +306,7 @@ public final class ModelBuilder {
             case Rule.On<?> on -> {
                 trigger(on.source());
                 on.flow().cancellations().forEach(this::trigger);
-                if (on.source() instanceof Event<?> event && event.payload() == FailedRun.class) {
-                    verbs.put(
-                            FailedRun.TYPE,
-                            new VerbModel(
-                                    FailedRun.TYPE,
-                                    VerbModel.Kind.EVENT,
-                                    Shapes.struct(FailedRun.class),
-                                    "id",
-                                    null,
-                                    false));
-                }
+                ownVerb(on.source());
                 yield RuleBodies.on(name, business, edition, on, fingerprint.apply(name, on.lambda()));
             }
             case Rule.Every every ->
@@ -322,6 +316,26 @@ public final class ModelBuilder {
             throw new KontorException(
                     Code.DUPLICATE_RULE,
                     "two rules are named " + name + "; rename the field or the class of one of them");
+        }
+    }
+
+    /** Declares the verbs that no vocabulary has, and that only the node sends. */
+    private void ownVerb(Object word) {
+        if (word instanceof Event<?> event && event.payload() == FailedRun.class) {
+            verbs.put(
+                    FailedRun.TYPE,
+                    new VerbModel(
+                            FailedRun.TYPE, VerbModel.Kind.EVENT, Shapes.struct(FailedRun.class), "id", null, false));
+        } else if (word instanceof Command<?, ?> page && page.payload() == PageRequest.class) {
+            verbs.put(
+                    page.name(),
+                    new VerbModel(
+                            page.name(),
+                            VerbModel.Kind.COMMAND,
+                            Shapes.struct(PageRequest.class),
+                            null,
+                            Shapes.struct(PageResponse.class),
+                            false));
         }
     }
 

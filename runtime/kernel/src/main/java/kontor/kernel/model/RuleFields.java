@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -20,12 +21,14 @@ import kontor.sdk.Rule;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Collector;
 import kontor.sdk.spi.EagerResource;
+import kontor.sdk.words.RuleSet;
 
 /** Finds the rules, policies and migrations in the fields of a business and of its nested classes. */
 final class RuleFields {
     private final Map<String, Rule> rules = new LinkedHashMap<>();
 
     private final List<List<String>> names = new ArrayList<>();
+    private final Map<String, Edition> editions = new HashMap<>();
     private final Map<String, Policy> policies = new TreeMap<>();
 
     private final Map<String, Migration> migrations = new LinkedHashMap<>();
@@ -33,14 +36,15 @@ final class RuleFields {
 
     private RuleFields() {}
 
-    /** A business and its rules, policies and eager resources by name, with all names of each rule, oldest first. */
+    /** A business and its rules, policies and eager resources by name, with all names of each rule, oldest first, and the editions of the rules of libraries. */
     record BusinessRules(
             Business business,
             Map<String, Rule> rules,
             List<List<String>> names,
             Map<String, Policy> policies,
             Map<String, Migration> migrations,
-            Map<String, EagerResource> resources) {}
+            Map<String, EagerResource> resources,
+            Map<String, Edition> editions) {}
 
     static BusinessRules of(Class<? extends Business> type) {
         var fields = new RuleFields();
@@ -53,7 +57,13 @@ final class RuleFields {
         });
         fields.refuseUnassigned(type, collected.made());
         return new BusinessRules(
-                collected.value(), fields.rules, fields.names, fields.policies, fields.migrations, fields.resources);
+                collected.value(),
+                fields.rules,
+                fields.names,
+                fields.policies,
+                fields.migrations,
+                fields.resources,
+                fields.editions);
     }
 
     private void nested(Class<?> outer, List<String> paths) {
@@ -82,6 +92,7 @@ final class RuleFields {
     private static boolean hasDeclarations(Class<?> type) {
         for (var field : type.getDeclaredFields()) {
             if (Rule.class.isAssignableFrom(field.getType())
+                    || RuleSet.class.isAssignableFrom(field.getType())
                     || Policy.class.isAssignableFrom(field.getType())
                     || field.getType() == Migration.class) {
                 return true;
@@ -96,6 +107,10 @@ final class RuleFields {
                 var all = below(paths, field, field.getName());
                 names.add(all);
                 rules.put(all.getLast(), (Rule) value(field, holder, "rule", "on(...) or every(...)"));
+            } else if (RuleSet.class.isAssignableFrom(field.getType())) {
+                readSet(
+                        (RuleSet) value(field, holder, "rule set", "the object of its library"),
+                        below(paths, field, field.getName()));
             } else if (Policy.class.isAssignableFrom(field.getType())) {
                 policies.put(paths.getLast() + "." + field.getName(), (Policy)
                         value(field, holder, "policy", "Policy.forRole(...)"));
@@ -107,6 +122,15 @@ final class RuleFields {
         for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
             readResources(owner, holder, paths.getLast());
         }
+    }
+
+    private void readSet(RuleSet set, List<String> paths) {
+        new TreeMap<>(set.rules()).forEach((name, rule) -> {
+            var all = paths.stream().map(path -> path + "." + name).toList();
+            names.add(all);
+            rules.put(all.getLast(), rule);
+            editions.put(all.getLast(), Edition.of(set.getClass()));
+        });
     }
 
     private void readResources(Class<?> owner, Object holder, String path) {

@@ -445,6 +445,11 @@ public final class KernelRun implements Run {
     }
 
     @Override
+    public boolean takeArrived(Unless messages) {
+        return waits.takeArrived(cases.of(messages), (_, _) -> true);
+    }
+
+    @Override
     public List<?> together(List<Class<?>> types, List<Computation<?>> bodies) {
         return branches().together(types, bodies);
     }

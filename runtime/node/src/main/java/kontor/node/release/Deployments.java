@@ -218,7 +218,8 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     public synchronized Deployed deployed() {
         return new Deployed(live.get(), running.release().code::does, inventory)
                 .withFiles(files)
-                .withForesight(forecasts(live.get()));
+                .withForesight(forecasts(live.get()))
+                .withTexts(this::text);
     }
 
     private NodeForecasts forecasts(Model model) {
@@ -373,6 +374,11 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     @Override
     public Templates.Rendered render(String template, Map<String, ?> data) {
         return running.templates().render(template, data);
+    }
+
+    @Override
+    public String text(String file, Map<String, ?> data) {
+        return running.templates().text(file, data);
     }
 
     void unloadIdle() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kontor.connectors.Renderer;
@@ -37,22 +38,31 @@ final class ReleaseTemplates implements Renderer {
 
     @Override
     public Templates.Rendered render(String template, Map<String, ?> data) {
+        return fitting(templates -> templates.render(template, data));
+    }
+
+    @Override
+    public String text(String file, Map<String, ?> data) {
+        return fitting(templates -> templates.text(file, data));
+    }
+
+    private <T> T fitting(Function<Templates, T> rendering) {
         try {
-            return newest.render(template, data);
+            return rendering.apply(newest);
         } catch (KontorException misfit) {
             if (!MISFITS.contains(misfit.code())) {
                 throw misfit;
             }
             return older.get()
-                    .flatMap(release -> attempt(release, template, data).stream())
+                    .flatMap(release -> attempt(release, rendering).stream())
                     .findFirst()
                     .orElseThrow(() -> misfit);
         }
     }
 
-    private Optional<Templates.Rendered> attempt(ClassLoader release, String template, Map<String, ?> data) {
+    private <T> Optional<T> attempt(ClassLoader release, Function<Templates, T> rendering) {
         try {
-            return Optional.of(of(release).render(template, data));
+            return Optional.of(rendering.apply(of(release)));
         } catch (KontorException misfit) {
             return Optional.empty();
         }

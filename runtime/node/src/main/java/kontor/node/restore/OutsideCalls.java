@@ -53,6 +53,7 @@ final class OutsideCalls {
     private static final Set<String> HARMLESS = Set.of(
             "ai",
             "keys",
+            "templates",
             "rates",
             "webhooks",
             "email.compose",

@@ -52,7 +52,7 @@ public final class StagingCalls {
 
     private static boolean staysInside(String connector, String operation) {
         return switch (connector) {
-            case "keys", "rates" -> true;
+            case "keys", "rates", "templates" -> true;
             case "email", "slack" -> operation.equals("compose") || operation.equals("link");
             case Outgoing.CONNECTOR -> !operation.equals(Outgoing.POST);
             default -> false;

@@ -22,6 +22,8 @@ record Step(int index, StepKind kind, String target, JsonNode request, String ha
             "keys.generate",
             "keys.token",
             "keys.code",
+            "templates.render",
+            "templates.address",
             "ai.tool");
 
     static Step of(StepRecord step) {

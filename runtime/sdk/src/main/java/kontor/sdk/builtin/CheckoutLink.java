@@ -7,11 +7,14 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Consumer;
 import kontor.sdk.Do;
 import kontor.sdk.Indexed;
 import kontor.sdk.Noun;
 import kontor.sdk.Subject;
+import kontor.sdk.Unless;
 import kontor.sdk.Verb;
+import kontor.sdk.words.Money;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +91,27 @@ public record CheckoutLink(
     public record Page(
             String description,
             boolean saveMethod,
-            @Nullable String returnUrl) {}
+            @Nullable String returnUrl,
+            @Nullable Locale locale,
+            @Nullable Boolean refundLateMoney) {
+        /** Creates a page without a language, whose unexpected money is left to the business. */
+        public Page(String description, boolean saveMethod, @Nullable String returnUrl) {
+            this(description, saveMethod, returnUrl, null, null);
+        }
+    }
+
+    /**
+     * The outcome of {@link Request#collect}.
+     *
+     * @param status {@code PAID}, {@code FAILED}, {@code EXPIRED} or {@code CANCELLED}
+     * @param intent Stripe's id of the last attempt to pay; null if there was none
+     */
+    public record Collected(Status status, @Nullable String intent) {
+        /** Returns whether the money has been collected, and is kept. */
+        public boolean isPaid() {
+            return status == Status.PAID;
+        }
+    }
 
     /** Returns whether the customer has to act, and therefore needs the {@link #url}. */
     public boolean isOpen() {
@@ -125,6 +148,8 @@ public record CheckoutLink(
      * @param expires the end of the link; by default after a day for an order, and after 30 days otherwise
      * @param returnUrl the page that the customer is offered afterwards
      * @param validFor the time from this request to the end of the link, instead of {@code expires}
+     * @param locale the language of the pages; by default that of the invoice, or else that of the browser
+     * @param refundLateMoney whether the node refunds what it reports as {@code $.Payment.unexpected}
      */
     @Verb(value = "request", reply = CheckoutLink.class)
     public record Request(
@@ -138,7 +163,37 @@ public record CheckoutLink(
             @Nullable Presence trySavedMethod,
             @Nullable Instant expires,
             @Nullable String returnUrl,
-            @Nullable Duration validFor) {
+            @Nullable Duration validFor,
+            @Nullable Locale locale,
+            @Nullable Boolean refundLateMoney) {
+        /** Creates a request without a language, whose unexpected money is left to the business. */
+        public Request(
+                String id,
+                Purpose purpose,
+                @Nullable String customer,
+                @Nullable BigDecimal amount,
+                @Nullable Currency currency,
+                @Nullable String description,
+                @Nullable Boolean saveMethod,
+                @Nullable Presence trySavedMethod,
+                @Nullable Instant expires,
+                @Nullable String returnUrl,
+                @Nullable Duration validFor) {
+            this(
+                    id,
+                    purpose,
+                    customer,
+                    amount,
+                    currency,
+                    description,
+                    saveMethod,
+                    trySavedMethod,
+                    expires,
+                    returnUrl,
+                    validFor,
+                    null,
+                    null);
+        }
 
         /** Creates a request without a duration. */
         public Request(
@@ -170,6 +225,12 @@ public record CheckoutLink(
             return new Request(order, Purpose.ORDER, customer, amount, null, null, null, null, null, null);
         }
 
+        /** Asks for an amount in its currency. */
+        public static Request forOrder(String order, String customer, Money amount) {
+            return forOrder(order, customer, amount.amount())
+                    .in(amount.currency().getCurrencyCode());
+        }
+
         /** Asks for what is owed on an invoice. */
         public static Request forInvoice(String invoice) {
             return new Request(invoice, Purpose.INVOICE, null, null, null, null, null, null, null, null);
@@ -193,7 +254,9 @@ public record CheckoutLink(
                     trySavedMethod,
                     expires,
                     returnUrl,
-                    validFor);
+                    validFor,
+                    locale,
+                    refundLateMoney);
         }
 
         /** Returns a copy with this text on the payment page. */
@@ -209,7 +272,9 @@ public record CheckoutLink(
                     trySavedMethod,
                     expires,
                     returnUrl,
-                    validFor);
+                    validFor,
+                    locale,
+                    refundLateMoney);
         }
 
         /** Returns a copy that makes the method with which the customer pays their default. */
@@ -225,7 +290,9 @@ public record CheckoutLink(
                     trySavedMethod,
                     expires,
                     returnUrl,
-                    validFor);
+                    validFor,
+                    locale,
+                    refundLateMoney);
         }
 
         /** Returns a copy that first charges the default payment method, and asks the customer only if that fails. */
@@ -241,13 +308,27 @@ public record CheckoutLink(
                     presence,
                     expires,
                     returnUrl,
-                    validFor);
+                    validFor,
+                    locale,
+                    refundLateMoney);
         }
 
         /** Returns a copy that expires at this time. A time that has passed is refused (KON-4230). */
         public Request until(Instant time) {
             return new Request(
-                    id, purpose, customer, amount, currency, description, saveMethod, trySavedMethod, time, returnUrl);
+                    id,
+                    purpose,
+                    customer,
+                    amount,
+                    currency,
+                    description,
+                    saveMethod,
+                    trySavedMethod,
+                    time,
+                    returnUrl,
+                    null,
+                    locale,
+                    refundLateMoney);
         }
 
         /** Returns a copy that expires this long after the customer is asked, however long the run has waited before. */
@@ -263,7 +344,55 @@ public record CheckoutLink(
                     trySavedMethod,
                     null,
                     returnUrl,
-                    duration);
+                    duration,
+                    locale,
+                    refundLateMoney);
+        }
+
+        /** Returns a copy whose pages are in this language. */
+        public Request inLanguage(Locale language) {
+            return new Request(
+                    id,
+                    purpose,
+                    customer,
+                    amount,
+                    currency,
+                    description,
+                    saveMethod,
+                    trySavedMethod,
+                    expires,
+                    returnUrl,
+                    validFor,
+                    language,
+                    refundLateMoney);
+        }
+
+        Request refundingLateMoney() {
+            return new Request(
+                    id,
+                    purpose,
+                    customer,
+                    amount,
+                    currency,
+                    description,
+                    saveMethod,
+                    trySavedMethod,
+                    expires,
+                    returnUrl,
+                    validFor,
+                    locale,
+                    true);
+        }
+
+        /**
+         * Collects the payment for an order, and waits for the outcome. Money is kept only if the result is paid: a cancellation closes the link,
+         * and whatever arrives all the same is refunded. If the run is compensated later, so is the payment.
+         *
+         * @param cancelled the messages that cancel the order
+         * @param ask gets the link if the customer has to act, for example to mail its URL
+         */
+        public Collected collect(Unless cancelled, Consumer<CheckoutLink> ask) {
+            return OrderCollection.collect(this, cancelled, ask);
         }
 
         /** Returns a copy that leads back to this page. */
@@ -279,7 +408,9 @@ public record CheckoutLink(
                     trySavedMethod,
                     expires,
                     url,
-                    validFor);
+                    validFor,
+                    locale,
+                    refundLateMoney);
         }
     }
 

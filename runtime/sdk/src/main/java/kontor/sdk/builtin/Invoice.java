@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.Currency;
 import java.util.List;
+import java.util.Locale;
 import kontor.sdk.Indexed;
 import kontor.sdk.IndexedBy;
 import kontor.sdk.Noun;
@@ -224,6 +225,7 @@ public record Invoice(
      * @param buyer the buyer
      * @param exemption the reason why items carry no tax, such as {@code Reverse charge}
      * @param note any other remark, such as the reason for a credit note
+     * @param locale the language in which its payment is described
      */
     public record Details(
             @Nullable LocalDate issuedOn,
@@ -232,7 +234,19 @@ public record Invoice(
             @Nullable Party seller,
             @Nullable Party buyer,
             @Nullable String exemption,
-            @Nullable String note) {
+            @Nullable String note,
+            @Nullable Locale locale) {
+        /** Creates details without a language. */
+        public Details(
+                @Nullable LocalDate issuedOn,
+                @Nullable LocalDate suppliedOn,
+                @Nullable LocalDate dueOn,
+                @Nullable Party seller,
+                @Nullable Party buyer,
+                @Nullable String exemption,
+                @Nullable String note) {
+            this(issuedOn, suppliedOn, dueOn, seller, buyer, exemption, note, null);
+        }
 
         /** Returns details with only a date of issue. */
         public static Details issued(LocalDate day) {
@@ -241,27 +255,32 @@ public record Invoice(
 
         /** Returns a copy with the date of supply. */
         public Details supplied(LocalDate day) {
-            return new Details(issuedOn, day, dueOn, seller, buyer, exemption, note);
+            return new Details(issuedOn, day, dueOn, seller, buyer, exemption, note, locale);
         }
 
         /** Returns a copy with the date by which to pay. */
         public Details due(LocalDate day) {
-            return new Details(issuedOn, suppliedOn, day, seller, buyer, exemption, note);
+            return new Details(issuedOn, suppliedOn, day, seller, buyer, exemption, note, locale);
         }
 
         /** Returns a copy with the seller and the buyer. */
         public Details between(Party from, Party to) {
-            return new Details(issuedOn, suppliedOn, dueOn, from, to, exemption, note);
+            return new Details(issuedOn, suppliedOn, dueOn, from, to, exemption, note, locale);
         }
 
         /** Returns a copy with the reason why items carry no tax. */
         public Details exempt(String reason) {
-            return new Details(issuedOn, suppliedOn, dueOn, seller, buyer, reason, note);
+            return new Details(issuedOn, suppliedOn, dueOn, seller, buyer, reason, note, locale);
+        }
+
+        /** Returns a copy with the customer's language, which the invoice's checkout link and its description at Stripe follow. */
+        public Details inLanguage(Locale language) {
+            return new Details(issuedOn, suppliedOn, dueOn, seller, buyer, exemption, note, language);
         }
 
         /** Returns a copy with a remark. */
         public Details noting(String remark) {
-            return new Details(issuedOn, suppliedOn, dueOn, seller, buyer, exemption, remark);
+            return new Details(issuedOn, suppliedOn, dueOn, seller, buyer, exemption, remark, locale);
         }
     }
 
@@ -280,6 +299,7 @@ public record Invoice(
      * @param series gives the invoice the next number of this series, such as {@code 2026}: up to 40 letters, digits,
      *     dots, dashes and underscores
      * @param details the dates, parties and remarks that a VAT invoice needs
+     * @param numberFormat the format of the references of the series from now on; see {@link InvoiceNumbering#format}
      */
     @Verb(value = "create", reply = Invoice.class)
     public record Create(
@@ -291,7 +311,21 @@ public record Invoice(
             @Nullable Prices prices,
             @Nullable BigDecimal roundTo,
             @Nullable String series,
-            @Nullable Details details) {
+            @Nullable Details details,
+            @Nullable String numberFormat) {
+        /** Creates a request that leaves the format of its series as it is. */
+        public Create(
+                String account,
+                BigDecimal amount,
+                @Nullable List<Item> items,
+                @Nullable String period,
+                @Nullable Currency currency,
+                @Nullable Prices prices,
+                @Nullable BigDecimal roundTo,
+                @Nullable String series,
+                @Nullable Details details) {
+            this(account, amount, items, period, currency, prices, roundTo, series, details, null);
+        }
 
         /** Creates a request for an invoice without details. */
         public Create(
@@ -319,28 +353,42 @@ public record Invoice(
 
         /** Returns a copy whose items are net or gross. */
         public Create withPrices(Prices other) {
-            return new Create(account, amount, items, period, currency, other, roundTo, series, details);
+            return new Create(account, amount, items, period, currency, other, roundTo, series, details, numberFormat);
         }
 
         /** Returns a copy for a billing period, so that the account is billed once for it. */
         public Create forPeriod(String other) {
-            return new Create(account, amount, items, other, currency, prices, roundTo, series, details);
+            return new Create(account, amount, items, other, currency, prices, roundTo, series, details, numberFormat);
         }
 
         /** Returns a copy whose amount to pay is rounded to a multiple of this: {@code roundedTo("0.05")}. */
         public Create roundedTo(String multiple) {
             return new Create(
-                    account, amount, items, period, currency, prices, new BigDecimal(multiple), series, details);
+                    account,
+                    amount,
+                    items,
+                    period,
+                    currency,
+                    prices,
+                    new BigDecimal(multiple),
+                    series,
+                    details,
+                    numberFormat);
         }
 
         /** Returns a copy that gets the next number of a series. */
         public Create inSeries(String other) {
-            return new Create(account, amount, items, period, currency, prices, roundTo, other, details);
+            return new Create(account, amount, items, period, currency, prices, roundTo, other, details, numberFormat);
+        }
+
+        /** Returns a copy that gets the next number of a series, and sets the format of its references: {@code inSeries("RE", "RE-#####")}. */
+        public Create inSeries(String other, String format) {
+            return new Create(account, amount, items, period, currency, prices, roundTo, other, details, format);
         }
 
         /** Returns a copy with the dates, parties and remarks that a VAT invoice needs. */
         public Create withDetails(Details other) {
-            return new Create(account, amount, items, period, currency, prices, roundTo, series, other);
+            return new Create(account, amount, items, period, currency, prices, roundTo, series, other, numberFormat);
         }
     }
 
@@ -378,7 +426,14 @@ public record Invoice(
      *
      * @param series the series
      * @param draft the invoice without its number
+     * @param format the new format of the series, if any
      */
     @Verb(value = "issue", reply = Invoice.class)
-    public record Issue(@Subject String series, Invoice draft) {}
+    public record Issue(
+            @Subject String series, Invoice draft, @Nullable String format) {
+        /** Creates a request that leaves the format of the series as it is. */
+        public Issue(String series, Invoice draft) {
+            this(series, draft, null);
+        }
+    }
 }

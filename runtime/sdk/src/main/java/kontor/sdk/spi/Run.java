@@ -262,6 +262,11 @@ public interface Run {
         throw new UnsupportedOperationException(getClass().getName() + " cannot start branches");
     }
 
+    /** Takes one of these messages if it has arrived since the run began, without waiting, and returns whether there was one. */
+    default boolean takeArrived(Unless messages) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot look for messages");
+    }
+
     /** Runs branches, each with the class of its result. */
     default List<?> together(List<Class<?>> types, List<Computation<?>> branches) {
         throw new UnsupportedOperationException(getClass().getName() + " cannot start branches");

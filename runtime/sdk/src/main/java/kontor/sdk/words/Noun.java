@@ -1,6 +1,7 @@
 package kontor.sdk.words;
 
 import java.time.Instant;
+import java.util.Arrays;
 
 /**
  * The word for an entity: its name, its record class, the events that its writes cause, and the fields that every
@@ -33,6 +34,15 @@ public class Noun<E> {
         this.version = new NumberField<>(this, "version");
         this.createdAt = new OrderedField<>(this, "createdAt");
         this.updatedAt = new OrderedField<>(this, "updatedAt");
+    }
+
+    /**
+     * Returns a record that has these values, and null in all other components: {@code $.Account.of(id, $.Account.status.to(TRIAL))}. It stores
+     * nothing. A write refuses the record if it lacks a required component (KON-2422).
+     */
+    @SafeVarargs
+    public final E of(String id, Change<E>... values) {
+        return PartialRecord.of(this, id, Arrays.asList(values));
     }
 
     /** Returns the wire name. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
+import java.util.function.BiFunction;
 import kontor.ingress.http.AnonymousLimit;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.PublicPage;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public final class CheckoutRoutes {
     private static final String PATH = StripeCheckout.PATH + "{token}";
-    private static final Pattern TOKEN = Pattern.compile("[0-9a-f]{32}");
+
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     /** A late answer lets the next visit through to a slow Stripe, and a refusal spares each reload a failed run. */
@@ -44,12 +44,14 @@ public final class CheckoutRoutes {
 
     private final ApiContext context;
     private final AnonymousLimit limit;
+    private final BiFunction<String, Map<String, ?>, String> texts;
 
     /** A reload repeats the message, and so waits for the same run instead of queueing another. */
     private final Map<Advance, Message> unanswered = new ConcurrentHashMap<>();
 
-    public CheckoutRoutes(ApiContext context, AnonymousLimit limit) {
+    public CheckoutRoutes(ApiContext context, AnonymousLimit limit, BiFunction<String, Map<String, ?>, String> texts) {
         this.context = context;
+        this.texts = texts;
         this.limit = limit;
     }
 
@@ -77,27 +79,29 @@ public final class CheckoutRoutes {
     }
 
     private Reply open(Call call, Reason reason) {
-        // Mail programs take the punctuation after a link for a part of it.
-        var token = TOKEN.matcher(call.variable("token"));
-        var link = token.lookingAt() ? find(token.group()) : null;
+        var token = PageInput.token(call);
+        var link = token == null ? null : find(token);
+        var language = link == null || link.page().locale() == null
+                ? PageInput.language(call)
+                : link.page().locale();
+        var page = new CheckoutPage(
+                (reason == Reason.LOOK ? "../" : "./") + token, context.clock().instant(), language, texts);
         if (link == null) {
-            return PublicPage.invalid();
+            return page.invalid();
         }
-        var href = (reason == Reason.LOOK ? "../" : "./") + link.token();
-        var page = new CheckoutPage(href, context.clock().instant());
         if (link.status().isClosed() || call.method().equals("HEAD")) {
             return page.status(link);
         }
         if (isSwitchedOff() || !(advance(call, Advance.of(link.id(), reason)) instanceof Outcome.Done(var value))) {
             // An open link may have been paid, so its page must not ask for money.
-            return link.isOpen() ? PublicPage.tryAgain(503) : page.status(link);
+            return link.isOpen() ? page.unavailable() : page.status(link);
         }
         var after = Objects.requireNonNull(Json.as(value, Advanced.class));
-        if (!token.group().equals(after.link().token())) {
+        if (!Objects.equals(token, after.link().token())) {
             // Its invoice has passed to another customer.
-            return PublicPage.invalid();
+            return page.invalid();
         }
-        return after.sessionUrl() == null ? page.status(after.link()) : CheckoutPage.redirect(after.sessionUrl());
+        return after.sessionUrl() == null ? page.status(after.link()) : PublicPage.redirect(after.sessionUrl());
     }
 
     private boolean isSwitchedOff() {

@@ -1,11 +1,7 @@
 package kontor.ingress.routes.entities;
 
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import kontor.ingress.http.AnonymousLimit;
@@ -21,10 +17,8 @@ import kontor.kernel.message.Admission;
 import kontor.kernel.message.Admission.Inbound;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
-import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Task;
-import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DecisionRoutes {
     private static final String PATH = "/" + TaskSignatures.AREA + "/{task}/{signature}";
-    private static final int MAX_FORM_BYTES = 64 * 1024;
 
     private final ApiContext context;
     private final TaskSignatures signatures;
@@ -92,7 +85,7 @@ public final class DecisionRoutes {
     }
 
     private Reply decide(Call call, Task task) {
-        var form = form(call);
+        var form = PageInput.form(call);
         var outcome = form.getOrDefault("outcome", "");
         var allowed =
                 task.outcomes() == null ? !outcome.isBlank() : task.outcomes().contains(outcome);
@@ -134,18 +127,5 @@ public final class DecisionRoutes {
                 "",
                 "link:" + who,
                 call.traceparent());
-    }
-
-    private static Map<String, String> form(Call call) {
-        var fields = new HashMap<String, String>();
-        for (var field : new String(call.body(MAX_FORM_BYTES), StandardCharsets.UTF_8).split("&", -1)) {
-            var parts = field.split("=", 2);
-            try {
-                fields.put(parts[0], parts.length == 1 ? "" : URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
-            } catch (IllegalArgumentException e) {
-                throw new KontorException(Code.MALFORMED_REQUEST, "the form is not URL-encoded: " + e.getMessage(), e);
-            }
-        }
-        return fields;
     }
 }

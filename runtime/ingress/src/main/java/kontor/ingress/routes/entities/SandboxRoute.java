@@ -37,7 +37,7 @@ public final class SandboxRoute {
 
     /** Returns a page; the body of a redirect is its target. */
     public static Reply reply(int status, String type, String body) {
-        return status == 303 ? CheckoutPage.redirect(body) : Reply.text(status, type, body);
+        return status == 303 ? PublicPage.redirect(body) : Reply.text(status, type, body);
     }
 
     private Reply answer(Call call) {
