@@ -38,6 +38,7 @@
     <module>runtime/ingress</module>
     <module>runtime/connectors</module>
     <module>runtime/testkit</module>
+    <module>runtime/subscriptions</module>
     <module>runtime/business-parent</module>
     <module>runtime/repository</module>
     <module>business-examples/vocabulary</module>
@@ -250,6 +251,11 @@
       <dependency>
         <groupId>kontor</groupId>
         <artifactId>kontor-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kontor</groupId>
+        <artifactId>kontor-subscriptions</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -47,6 +47,10 @@
     </dependency>
     <dependency>
       <groupId>kontor</groupId>
+      <artifactId>kontor-subscriptions</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
       <artifactId>kontor-spring-boot-starter</artifactId>
     </dependency>
     <dependency>
@@ -85,7 +89,7 @@
             </goals>
             <configuration>
               <outputDirectory>${kontor.repository}</outputDirectory>
-              <includeArtifactIds>kontor-sdk,kontor-client,kontor-testkit</includeArtifactIds>
+              <includeArtifactIds>kontor-sdk,kontor-client,kontor-subscriptions,kontor-testkit</includeArtifactIds>
               <classifier>sources</classifier>
               <useRepositoryLayout>true</useRepositoryLayout>
               <overWriteReleases>true</overWriteReleases>
