@@ -32,14 +32,27 @@ final class NewCommand extends BaseCommand {
     @Option(names = "--kotlin", description = "Write the rules and tests in Kotlin. The nouns stay in Java.")
     private boolean kotlin;
 
+    @Option(
+            names = "--subscriptions",
+            description = "Begin with a business that bills subscriptions, instead of one that takes orders.")
+    private boolean subscriptions;
+
     @Override
     int execute() {
+        if (kotlin && subscriptions) {
+            throw usage("--subscriptions creates a project in Java, and does not go with --kotlin");
+        }
         if (kotlin && gradle) {
             throw usage("--kotlin creates a Maven project, and does not go with --gradle");
         }
         try {
             var tool = gradle ? BuildTool.GRADLE : BuildTool.MAVEN;
-            var type = Template.write(folder, pack, tool, kotlin ? Template.Language.KOTLIN : Template.Language.JAVA);
+            var type = Template.write(
+                    folder,
+                    pack,
+                    tool,
+                    kotlin ? Template.Language.KOTLIN : Template.Language.JAVA,
+                    subscriptions ? Template.Sample.SUBSCRIPTIONS : Template.Sample.ORDERS);
             if (tool == BuildTool.MAVEN) {
                 dropOutdatedLibraries();
             }

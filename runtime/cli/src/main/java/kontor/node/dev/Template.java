@@ -12,6 +12,7 @@ import kontor.files.FileLookup;
 import kontor.node.internal.Folders;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +24,24 @@ public final class Template {
     /** The entries that a folder may contain and still count as empty. */
     private static final Set<String> HARMLESS = Set.of(".git", ".DS_Store");
 
+    private static final String GRADLE_LIBRARY = "    implementation \"kontor:kontor-subscriptions:$kontor\"\n";
+    private static final String MAVEN_LIBRARY = """
+
+              <dependencies>
+                <dependency>
+                  <groupId>kontor</groupId>
+                  <artifactId>kontor-subscriptions</artifactId>
+                  <version>0.0.0-template</version>
+                </dependency>
+              </dependencies>
+            """;
+
     private final Installation installation;
     private final ProjectNames names;
     private final BuildTool tool;
 
     private final Language language;
+    private final Sample sample;
 
     /** The language of the rules and tests. */
     public enum Language {
@@ -35,7 +49,15 @@ public final class Template {
         KOTLIN
     }
 
-    private Template(Installation installation, ProjectNames names, BuildTool tool, Language language) {
+    /** The business that a project begins with. */
+    @ApiStatus.Internal
+    public enum Sample {
+        ORDERS,
+        SUBSCRIPTIONS
+    }
+
+    private Template(Installation installation, ProjectNames names, BuildTool tool, Language language, Sample sample) {
+        this.sample = sample;
         this.language = language;
         this.installation = installation;
         this.names = names;
@@ -60,12 +82,19 @@ public final class Template {
     /** Like {@link #write(Path, String, BuildTool)}. Kotlin needs Maven. */
     public static String write(Path folder, @Nullable String pack, BuildTool tool, Language language)
             throws IOException {
+        return write(folder, pack, tool, language, Sample.ORDERS);
+    }
+
+    /** Like {@link #write(Path, String, BuildTool, Language)}. The sample with subscriptions is in Java. */
+    @ApiStatus.Internal
+    public static String write(Path folder, @Nullable String pack, BuildTool tool, Language language, Sample sample)
+            throws IOException {
         var project = folder.toAbsolutePath().normalize();
         var installation = Installation.find();
         var name = project.getFileName();
         var names = ProjectNames.of(name == null ? "" : name.toString(), pack);
         refuseFiles(project);
-        new Template(installation, names, tool, language).writeTo(project);
+        new Template(installation, names, tool, language, sample).writeTo(project);
         Installation.noteIn(project);
         return names.pack() + "." + names.type();
     }
@@ -117,20 +146,33 @@ public final class Template {
         }
         files.put(".gitignore", "gitignore");
         files.put(main + "package-info.java", "package-info.java");
-        files.put(main + "Order.java", "Order.java");
+        var folder = sample == Sample.SUBSCRIPTIONS ? "subscriptions/" : "";
+        files.put(main + nounFile(), folder + nounFile());
         if (language == Language.KOTLIN) {
             files.put(main.replaceFirst("java", "kotlin") + names.type() + ".kt", "MyTemplate.kt");
             files.put(test.replaceFirst("java", "kotlin") + names.type() + "Test.kt", "MyTemplateTest.kt");
         } else {
-            files.put(main + names.type() + ".java", "MyTemplate.java");
-            files.put(test + names.type() + "Test.java", "MyTemplateTest.java");
+            files.put(main + names.type() + ".java", folder + "MyTemplate.java");
+            files.put(test + names.type() + "Test.java", folder + "MyTemplateTest.java");
         }
         files.put(test + "Main.java", "Main.java");
         return files;
     }
 
+    private String nounFile() {
+        return sample == Sample.SUBSCRIPTIONS ? "Customer.java" : "Order.java";
+    }
+
+    private String withLibrary(String text) {
+        return sample == Sample.ORDERS
+                ? text
+                : text.replace("</project>", MAVEN_LIBRARY + "</project>")
+                        .replace("    annotationProcessor ", GRADLE_LIBRARY + "    annotationProcessor ");
+    }
+
     private String text(String template) throws IOException {
-        return read(template)
+        return withLibrary(read(template))
+                .replace("Order.java", nounFile())
                 .replace("my.template", template.endsWith(".kt") ? inKotlin(names.pack()) : names.pack())
                 .replace("my-template", names.artifact())
                 .replace("MyTemplate", names.type())
