@@ -22,6 +22,10 @@
       <groupId>kontor</groupId>
       <artifactId>kontor-sdk</artifactId>
     </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-subscriptions</artifactId>
+    </dependency>
     <!-- The processor itself; named here so that it is built first. -->
     <dependency>
       <groupId>kontor</groupId>
@@ -38,6 +42,26 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- The examples share this jar, so it bundles their library, as the jar of a business does. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/META-INF/lib</outputDirectory>
+              <includeArtifactIds>kontor-subscriptions</includeArtifactIds>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

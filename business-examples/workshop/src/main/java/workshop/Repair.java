@@ -30,6 +30,10 @@ public record Repair(
     @Verb
     public record Quoted(@Subject String repair, @AtLeast(0) BigDecimal price) {}
 
+    /** A customer wants their data erased. */
+    @Verb(action = true)
+    public record Erase(@Subject String repair) {}
+
     /** The work is done; its labour and parts are in francs without VAT. The name and address are printed on the invoice. */
     @Verb
     public record Finished(

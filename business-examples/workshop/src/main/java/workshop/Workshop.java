@@ -82,4 +82,16 @@ public final class Workshop implements Business {
                                 .attach(pdf));
             })
             .parallel();
+
+    // Only the owner of the address can confirm it. The invoice stays, because the law wants it kept.
+    final Rule erase = on($.Repair.erase, wanted -> {
+        var decision =
+                user.decide(Question.choice("erasure", "Shall we erase your address and your photo?", "erase", "keep")
+                        .about($.Repair, wanted.repair())
+                        .to(db.get($.Repair, wanted.repair()).email())
+                        .within(days(14)));
+        if (decision.outcome().equals("erase")) {
+            db.forget($.Repair, wanted.repair());
+        }
+    });
 }

@@ -1,18 +1,22 @@
 package kontor.examples.apifirst;
 
 import static kontor.examples.vocabulary.Account.Status.ACTIVE;
-import static kontor.examples.vocabulary.Plan.ENTERPRISE;
 import static kontor.examples.vocabulary.Plan.FREE;
 import static kontor.examples.vocabulary.Plan.PRO;
 import static kontor.examples.vocabulary.Plan.STARTER;
 import static kontor.sdk.Do.days;
+import static kontor.sdk.Do.db;
+import static kontor.sdk.Do.on;
 import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Account;
+import kontor.examples.vocabulary.Customer;
 import kontor.examples.vocabulary.Plan;
+import kontor.sdk.Business;
+import kontor.sdk.Rule;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Usage;
 import kontor.testkit.Rehearsal;
@@ -34,7 +38,7 @@ class BillingTest {
     }
 
     @Test
-    void everyAccountThatCalledGetsOneInvoiceForTheMonthThatHasEnded() {
+    void everyAccountOfAnEarlierReleaseThatCalledGetsOneInvoiceForTheMonthThatHasEnded() {
         var story = rehearse(APIBusiness.class)
                 .at(Instant.parse("2026-11-30T12:00:00Z"))
                 .given($.Account, account("ada@example.com", FREE))
@@ -63,7 +67,7 @@ class BillingTest {
                 .at(Instant.parse("2026-10-31T12:00:00Z"))
                 .given($.Account, account("ada@example.com", FREE));
         used(story, "ada@example.com", 1_501, "2026-10-10T00:00:00Z");
-        used(story, "ada@example.com", 1_001, "2026-11-10T00:00:00Z");
+        used(story, "ada@example.com", 1_251, "2026-11-10T00:00:00Z");
 
         story.until(Instant.parse("2026-12-01T00:01:00Z"))
                 .thenNothingFails()
@@ -71,18 +75,27 @@ class BillingTest {
                         .extracting(Invoice::id, invoice -> invoice.amount().toPlainString())
                         .containsExactly(
                                 org.assertj.core.groups.Tuple.tuple("ada@example.com:2026-10-api", "1.00"),
-                                org.assertj.core.groups.Tuple.tuple("ada@example.com:2026-11-api", "0.00")));
+                                org.assertj.core.groups.Tuple.tuple("ada@example.com:api-2026-12-01-1", "0.50")));
     }
 
     @Test
-    void aChargeIsExactToTheCent() {
-        assertThat(APIBusiness.calculateCharge(0, PRO)).isEqualTo("0.00");
-        assertThat(APIBusiness.calculateCharge(1_000, FREE)).isEqualTo("0.00");
-        assertThat(APIBusiness.calculateCharge(1_002, FREE)).isEqualTo("0.00");
-        assertThat(APIBusiness.calculateCharge(1_003, FREE)).isEqualTo("0.01");
-        assertThat(APIBusiness.calculateCharge(12_345, STARTER)).isEqualTo("2.35");
-        assertThat(APIBusiness.calculateCharge(12_345, null)).isEqualTo("2.35");
-        assertThat(APIBusiness.calculateCharge(10_000_000, PRO)).isEqualTo("4950.00");
-        assertThat(APIBusiness.calculateCharge(10_000_000_000L, ENTERPRISE)).isEqualTo("1999800.00");
+    void eachCallCostsWhatThePlanOfItsTimeSaysAndTheLastDaysPlanFreesNoEarlierOnes() {
+        var story = rehearse(APIBusiness.class, Staff.class)
+                .at(Instant.parse("2026-11-01T00:00:01Z"))
+                .when($.Customer.signup, new Customer("FREE", "ada@example.com", null, null));
+        used(story, "ada@example.com", 3_000, "2026-11-10T00:00:00Z")
+                .until(Instant.parse("2026-11-30T23:59:00Z"))
+                .when($.Customer.signup, new Customer("PRO", "ada@example.com", null, null))
+                .after(days(1))
+                .thenNothingFails()
+                .then(world -> assertThat(world.charges())
+                        .extracting(charge -> charge.kept().toPlainString())
+                        .containsExactly("4.00"));
+    }
+
+    static final class Staff implements Business {
+        final Rule set = on(
+                $.Customer.signup,
+                customer -> db.upsert($.Account, account(customer.email(), Plan.valueOf(customer.id()))));
     }
 }

@@ -30,6 +30,7 @@ import kontor.sdk.Found;
 import kontor.sdk.Question;
 import kontor.sdk.Retry;
 import kontor.sdk.Rule;
+import kontor.sdk.Unless;
 import kontor.sdk.api.StripeApi.NewAccountLink;
 import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.Email.Mail;
@@ -64,18 +65,14 @@ public final class ContentMarketplace implements Business {
                         var creator = db.create($.Creator, creator(application));
 
                         // Send approval email
-                        send(
-                                $.Email.send,
-                                Mail.to(creator.id(), "creator-approved").with("name", nameOf(application)));
+                        send(Mail.to(creator.id(), "creator-approved").with("name", nameOf(application)));
 
                         // Setup payment account
                         var account = api.stripe.createConnectedAccount(creator.id(), "express");
                         db.update($.Creator, creator.id(), $.Creator.stripeAccount.to(account.id()));
                     } else {
-                        send(
-                                $.Email.send,
-                                Mail.to(application.email(), "creator-rejected", review)
-                                        .with("name", nameOf(application)));
+                        send(Mail.to(application.email(), "creator-rejected", review)
+                                .with("name", nameOf(application)));
                     }
                 })
                 .inOrder();
@@ -135,8 +132,7 @@ public final class ContentMarketplace implements Business {
             } else if (db.tryUpdate($.Content, later.id(), inReview, $.Content.status.to(REJECTED))
                     .isPresent()) {
                 addressOf(later.creator())
-                        .ifPresent(address ->
-                                send($.Email.send, Mail.to(address, "content-rejected", Teaser.of(later), decision)));
+                        .ifPresent(address -> send(Mail.to(address, "content-rejected", Teaser.of(later), decision)));
             }
         });
 
@@ -193,29 +189,23 @@ public final class ContentMarketplace implements Business {
                     if (Sale.isRepeated(purchase)) {
                         return;
                     }
-                    var offered = Sale.of(purchase);
-                    var sale = Sale.begin(purchase, offered);
-                    undo(() -> sale.withdraw());
+                    var sale = Sale.begin(purchase, Sale.of(purchase));
 
-                    // Process payment: with the saved method, or else through a link
-                    var link = send($.CheckoutLink.request, sale.request());
-                    if (link.isOpen()) {
-                        sale.tell(link);
-                    }
-                    var payment = link.outcome();
+                    // Process payment: with the saved method, or else through a link. It is refunded if the rest fails
+                    var payment = sale.request().collect(Unless.NEVER, link -> sale.tell());
                     if (!payment.isPaid()) {
                         if (payment.status() == CheckoutLink.Status.FAILED) {
-                            sale.tell(payment);
+                            sale.tell();
                         }
                         return;
                     }
+                    undo(() -> sale.write(
+                            "Your refund",
+                            "We are sorry: we cannot complete your purchase " + purchase.id()
+                                    + ", and will refund it in full."));
 
                     // Days may have passed
-                    var content = db.find($.Content, offered.id()).orElse(null);
-                    if (content == null || content.status() == REJECTED) {
-                        sale.withdraw();
-                        return;
-                    }
+                    var content = Sale.of(purchase);
                     var download = Sale.download(content);
 
                     // Grant access to content
@@ -227,18 +217,16 @@ public final class ContentMarketplace implements Business {
                     undo(() -> db.update($.Content, content.id(), $.Content.purchases.minus(1)));
 
                     // Pay creator (85% revenue share)
-                    var share = cents(Objects.requireNonNull(payment.amount()).multiply(money("0.85")));
+                    var share = cents(cents(sale.amount()).multiply(money("0.85")));
                     Sale.payOrOwe(new Payout.Pay(purchase.id(), content.creator(), share));
 
                     // Send confirmation
-                    sale.tell(payment);
+                    sale.tell();
                     download.ifPresent(url -> sale.write("Your download", "This link is valid for 30 days:\n" + url));
                 })
                 .inOrder();
 
-        // Give back money that no purchase waits for
-        final Rule unexpected = on($.Payment.unexpected, paid -> send($.Refund.process, paid.refund()))
-                .when(paid -> paid.link().startsWith(Sale.PAYMENTS));
+        final Upgrade upgrade = new Upgrade();
 
         // Expire 30-day licences
         final Rule expiry = on($.License.created, license -> {
@@ -283,11 +271,9 @@ public final class ContentMarketplace implements Business {
 
             if (!trending.isEmpty()) {
                 var content = trending.stream().map(Teaser::of).toList();
-                send(
-                        $.Email.send,
-                        Mail.to(subscribers, "trending-content")
-                                .with("content", content)
-                                .unsubscribeFrom("promotions"));
+                send(Mail.to(subscribers, "trending-content")
+                        .with("content", content)
+                        .unsubscribeFrom("promotions"));
             }
         });
 

@@ -21,7 +21,6 @@ import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.CheckoutLink.Presence;
 import kontor.sdk.builtin.CheckoutLink.Request;
 import kontor.sdk.builtin.Email.Mail;
-import kontor.sdk.builtin.Refund;
 
 /** The checks, payment, licence, mails and payout of a purchase. */
 record Sale(Initiated purchase, Teaser teaser, BigDecimal amount) {
@@ -86,22 +85,8 @@ record Sale(Initiated purchase, Teaser teaser, BigDecimal amount) {
                 .tryingSavedMethod(Presence.PRESENT);
     }
 
-    /** Ends the link, and gives back what was paid. */
-    void withdraw() {
-        db.find($.CheckoutLink, PAYMENTS + purchase.id())
-                .map(link -> send($.CheckoutLink.cancel, new CheckoutLink.Cancel(link.id())))
-                .filter(CheckoutLink::isPaid)
-                .ifPresent(link -> {
-                    send($.Refund.process, new Refund.Process(null, link.id(), Objects.requireNonNull(link.amount())));
-                    write(
-                            "Your refund",
-                            "We are sorry: we cannot complete your purchase " + purchase.id()
-                                    + ", and will refund it in full.");
-                });
-    }
-
     /** Returns the licence for a payment: for 30 days from now, or perpetual. */
-    License licence(CheckoutLink payment) {
+    License licence(CheckoutLink.Collected payment) {
         return new License(
                 purchase.id(),
                 purchase.content(),
@@ -113,7 +98,8 @@ record Sale(Initiated purchase, Teaser teaser, BigDecimal amount) {
     }
 
     /** Mails the buyer what has become of the payment, with the link while it is open. */
-    void tell(CheckoutLink link) {
+    void tell() {
+        var link = db.get($.CheckoutLink, PAYMENTS + purchase.id());
         var payment = db.get($.Payment, link.id());
         // Without an intent, the error is not the bank's, and not for the buyer.
         var intent =
@@ -133,11 +119,11 @@ record Sale(Initiated purchase, Teaser teaser, BigDecimal amount) {
                         : Mail.to(
                                 address, link.isPaid() ? "purchase-confirmation" : "purchase-declined", teaser, intent))
                 .map(mail -> link.isOpen() ? mail.with("payUrl", Objects.requireNonNull(link.url())) : mail)
-                .ifPresent(mail -> send($.Email.send, mail.with("purchase", priced)));
+                .ifPresent(mail -> send(mail.with("purchase", priced)));
     }
 
     void write(String subject, String text) {
-        addressOf(purchase.buyer()).ifPresent(address -> send($.Email.send, Mail.text(address, subject, text)));
+        addressOf(purchase.buyer()).ifPresent(address -> send(Mail.text(address, subject, text)));
     }
 
     /** Pays a share now, or leaves it due. Refuses the sale only if Stripe rejects the transfer at once, as for a closed account. */

@@ -5,12 +5,10 @@ import static kontor.examples.vocabulary.Article.Status.PUBLISHED;
 import static kontor.examples.vocabulary.Article.Status.REJECTED;
 import static kontor.examples.vocabulary.Person.Subscribed.FREE;
 import static kontor.examples.vocabulary.Person.Subscribed.PAID;
-import static kontor.examples.vocabulary.Readership.Status.ACTIVE;
-import static kontor.examples.vocabulary.Readership.Status.CANCELLED;
 import static kontor.examples.vocabulary.Readership.Status.INVITED;
 import static kontor.sdk.Do.*;
+import static kontor.subscriptions.Plan.plan;
 
-import java.math.BigDecimal;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Article;
 import kontor.examples.vocabulary.Content;
@@ -22,14 +20,19 @@ import kontor.sdk.Business;
 import kontor.sdk.MailAddress;
 import kontor.sdk.Question;
 import kontor.sdk.Rule;
-import kontor.sdk.builtin.CheckoutLink;
-import kontor.sdk.builtin.CheckoutLink.Request;
 import kontor.sdk.builtin.Email.Mail;
+import kontor.subscriptions.SubscriptionAccount;
+import kontor.subscriptions.Subscriptions;
 
 /** A newsletter: written by a model, approved by a person, sent to everybody. */
 public final class NewsletterBusiness implements Business {
     static final String LIST = "newsletter";
-    static final BigDecimal monthlyPrice = money("5.00");
+
+    static final Subscriptions subscriptions = Subscriptions.of(
+                    plan("paid").titled("The whole newsletter").monthly(eur("5")))
+            .named(LIST)
+            .addresses(account ->
+                    db.get($.Person, db.get($.Readership, account).person()).address());
 
     // Content creation
     final Rule content = every($.Weekly, () -> {
@@ -72,7 +75,7 @@ public final class NewsletterBusiness implements Business {
                             .within(days(3));
                     if (reader.subscription() == null
                             && user.decide(question).outcome().equals("yes")) {
-                        Readers.enrol(reader.id());
+                        Readers.move(reader.id(), null, FREE);
                     }
                 })
                 .when(wanted -> wanted.subscription() == FREE);
@@ -87,71 +90,53 @@ public final class NewsletterBusiness implements Business {
                 .when(reader -> reader.list().equals(LIST));
     }
 
-    // Paid subscriptions. The pattern Dunning collects the invoices whose charge fails.
+    // Paid subscriptions
     static final class Billing {
-        // Only the owner of the address gets the link, which also replaces a card
+        // Only the owner of the address gets the link, on which they subscribe, change their card and cancel
         final Rule invite = on($.Person.subscribes, wanted -> {
                     var reader = Readers.at(wanted.email());
-                    var id = Readers.account(reader.id());
-                    db.tryCreate($.Readership, new Readership(id, reader.id(), INVITED, null, false));
-                    Readers.move(id, CANCELLED, INVITED);
-
-                    var terms = "The whole newsletter for " + monthlyPrice
-                            + " EUR a month, charged in advance from today until you cancel";
-                    var link = send(
-                            $.CheckoutLink.request,
-                            Request.forPaymentMethod(id, id).describedAs(terms));
-                    send($.Email.send, Mail.text(reader.address(), "Your subscription", terms + ":\n" + link.url()));
+                    var account = Readers.account(reader.id());
+                    db.tryCreate($.Readership, new Readership(account, reader.id(), INVITED, null, false));
+                    Upgrade.takeOver(account);
+                    send(Mail.text(
+                            reader.address(),
+                            "Your subscription",
+                            "Get the whole newsletter here:\n" + subscriptions.link(account)));
                 })
                 .when(wanted -> wanted.subscription() == PAID);
 
-        final Rule start = on($.CheckoutLink.closed, link -> {
-                    Readers.move(link.id(), INVITED, ACTIVE)
-                            .ifPresent(readership -> Readers.enrol(readership.person()));
-                    Readers.review(link.id());
-                })
-                .when(link -> Readers.isAccount(link.id()) && link.status() == CheckoutLink.Status.SAVED);
-
-        final Rule renew = every(
-                $.Daily,
-                () -> each(
-                        $.Readership,
-                        where($.Readership.until.atMost(Readers.today()), $.Readership.overdue.is(false)),
-                        due -> Readers.review(due.id())));
+        // The reader gets the edition that they have paid for
+        final Rule edition = subscriptions.onAny(event -> {
+            var person = db.get($.Readership, event.account()).person();
+            switch (event.kind()) {
+                case STARTED, UNSCHEDULED -> db.update($.Person, person, $.Person.subscription.to(PAID));
+                case RECOVERED ->
+                    Readers.move(person, FREE, event.status() == SubscriptionAccount.Status.ACTIVE ? PAID : FREE);
+                case SUSPENDED, ENDED -> Readers.move(person, PAID, FREE);
+                default -> {}
+            }
+            var present = subscriptions.get(event.account());
+            if (present.scheduled() != null || present.status() == SubscriptionAccount.Status.ENDED) {
+                Readers.waiveUnpaid(event.account());
+            }
+        });
 
         final Rule cancel = on(
                 $.Readership.cancel,
                 wanted -> Readers.cancel(db.find($.Person, wanted.person())
-                        .orElseGet(() -> db.get($.Person, MailAddress.key(wanted.person())))
-                        .id()));
+                        .orElseGet(() -> db.get($.Person, MailAddress.key(wanted.person())))));
 
         // Nobody pays for mails that they do not get
-        final Rule changed = on($.Person.subscription.changes(), reader -> {
-            if (reader.subscription() == null) {
-                Readers.cancel(reader.id());
-            } else {
-                Readers.review(Readers.account(reader.id()));
-            }
+        final Rule changed = on($.Person.subscription.changes(), reader -> Readers.cancel(reader))
+                .when(reader -> reader.subscription() == null);
+
+        final Rule deleted = on($.Person.deleted, reader -> {
+            Readers.cancel(reader);
+            subscriptions.revokeLink(Readers.account(reader.id()));
         });
 
-        final Rule deleted = on($.Person.deleted, reader -> Readers.cancel(reader.id()));
-
-        final Rule declined = on($.Payment.failed, payment -> Readers.review(payment.account()))
-                .when(payment -> Readers.isAccount(payment.account()));
-
-        final Rule dunned = on($.Debt.status.changes(), debt -> Readers.review(debt.account()))
-                .when(debt -> Readers.isAccount(debt.account()));
-
-        // One rule bills and changes the edition, so that all of the above take turns
-        final Rule review = on($.Readership.review, wanted -> {
-                    var readership = db.get($.Readership, wanted.id());
-                    if (readership.status() == ACTIVE) {
-                        Months.renew(readership);
-                    } else {
-                        Months.runOut(readership);
-                    }
-                })
-                .inOrder();
+        final Rule renew = every($.Daily, Upgrade::takeOverAll);
+        final Upgrade upgrade = new Upgrade();
     }
 
     // Publishing, once per article
@@ -162,15 +147,11 @@ public final class NewsletterBusiness implements Business {
         db.upsert($.Article, article.as(PUBLISHED));
 
         // Send to paid subscribers
-        send(
-                $.Email.send,
-                Mail.text(Subscribers.paid, article.headline(), article.text()).unsubscribeFrom(LIST));
+        send(Mail.text(Subscribers.paid, article.headline(), article.text()).unsubscribeFrom(LIST));
 
         // Send preview to free subscribers
-        send(
-                $.Email.send,
-                Mail.text(Subscribers.free, article.headline(), preview(article.text()))
-                        .unsubscribeFrom(LIST));
+        send(Mail.text(Subscribers.free, article.headline(), preview(article.text()))
+                .unsubscribeFrom(LIST));
     });
 
     /** The model's draft. */

@@ -1,24 +1,22 @@
 package kontor.examples.newsletter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static kontor.examples.vocabulary.Person.Subscribed.FREE;
+import static kontor.examples.newsletter.NewsletterBusiness.subscriptions;
 import static kontor.sdk.Do.*;
+import static kontor.subscriptions.When.AT_PERIOD_END;
+import static kontor.subscriptions.When.NOW;
 
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.util.Optional;
 import java.util.UUID;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Person;
-import kontor.examples.vocabulary.Readership;
-import kontor.examples.vocabulary.Readership.Status;
+import kontor.examples.vocabulary.Person.Subscribed;
 import kontor.sdk.MailAddress;
-import kontor.sdk.builtin.CheckoutLink;
+import kontor.sdk.builtin.Invoice;
+import kontor.sdk.builtin.Payment;
+import org.jspecify.annotations.Nullable;
 
 /** Finds readers, and begins and ends their subscriptions. */
 final class Readers {
-    private static final String ACCOUNTS = "newsletter-";
-
     private Readers() {}
 
     /** Returns the person with an address. A stranger is created without a subscription. */
@@ -32,43 +30,35 @@ final class Readers {
         if (!known.isEmpty()) {
             return known.getFirst();
         }
-        db.tryCreate($.Person, new Person(key, address, null, null));
+        db.tryCreate($.Person, $.Person.of(key, $.Person.email.to(address)));
         return db.get($.Person, key);
     }
 
     /** Returns the account of a person's invoices. It is not their address, under which another business may bill and suspend them. */
     static String account(String person) {
-        return ACCOUNTS + UUID.nameUUIDFromBytes(person.getBytes(UTF_8));
+        return "newsletter-" + UUID.nameUUIDFromBytes(person.getBytes(UTF_8));
     }
 
-    static boolean isAccount(String id) {
-        return id.startsWith(ACCOUNTS);
+    // The condition keeps a reader who has just unsubscribed from being signed up again.
+    static void move(String person, @Nullable Subscribed from, Subscribed to) {
+        db.tryUpdate($.Person, person, where($.Person.subscription.is(from)), $.Person.subscription.to(to));
     }
 
-    static void enrol(String person) {
-        db.tryUpdate($.Person, person, where($.Person.subscription.missing()), $.Person.subscription.to(FREE));
+    static void cancel(Person reader) {
+        Upgrade.beforeCancelling(account(reader.id()));
+        subscriptions.cancel(account(reader.id()), AT_PERIOD_END);
     }
 
-    static Optional<Readership> move(String id, Status from, Status to) {
-        return db.tryUpdate($.Readership, id, where($.Readership.status.is(from)), $.Readership.status.to(to));
-    }
-
-    static void cancel(String person) {
-        var id = account(person);
-        db.tryUpdate(
-                $.Readership,
-                id,
-                where($.Readership.status.not(Status.CANCELLED)),
-                $.Readership.status.to(Status.CANCELLED));
-        review(id);
-        db.find($.CheckoutLink, id).ifPresent(link -> send($.CheckoutLink.cancel, new CheckoutLink.Cancel(link.id())));
-    }
-
-    static void review(String id) {
-        db.find($.Readership, id).ifPresent(found -> send($.Readership.review, new Readership.Review(found.id())));
-    }
-
-    static LocalDate today() {
-        return LocalDate.ofInstant(now(), ZoneOffset.UTC);
+    /** Waives an unpaid month, and ends its subscription. A debit that is with the bank cannot be stopped. */
+    static void waiveUnpaid(String account) {
+        for (var payment : db.list(
+                $.Payment, where($.Payment.account.is(account), $.Payment.status.is(Payment.Status.DECLINED)))) {
+            db.tryUpdate(
+                            $.Invoice,
+                            payment.id(),
+                            where($.Invoice.status.is(Invoice.Status.OPEN)),
+                            $.Invoice.status.to(Invoice.Status.VOID))
+                    .ifPresent(_ -> subscriptions.cancel(account, NOW));
+        }
     }
 }

@@ -6,6 +6,9 @@ import static kontor.sdk.Do.*;
 import static kontor.testkit.TestPaymentMethod.*;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import kontor.examples.patterns.Dunning;
 import kontor.examples.vocabulary.$;
@@ -15,6 +18,8 @@ import kontor.examples.vocabulary.Readership;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Email;
 import kontor.sdk.builtin.Task;
+import kontor.sdk.pages.PageRequest;
+import kontor.sdk.pages.Pages;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.Rehearsed;
 import kontor.testkit.TestPaymentMethod;
@@ -29,6 +34,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SubscriptionTest {
     private static final String ADA = "ada@example.com";
     private static final String ACCOUNT = Readers.account(ADA);
+    static final Map<String, String> SUBSCRIBES =
+            Map.of("action", "choose", "plan", "paid", "interval", "month", "dueNow", "5", "price", "5");
+
     private static final Email.Unsubscribed LEAVES = new Email.Unsubscribed(ADA, "newsletter");
 
     private static Rehearsal start() {
@@ -36,8 +44,21 @@ class SubscriptionTest {
     }
 
     private static Rehearsal paying(TestPaymentMethod method) {
-        return start().when($.Person.subscribes, new Person.Subscribes(ADA, PAID))
-                .whenPays(ACCOUNT, method);
+        var invited = start().givenPaymentMethod(ACCOUNT, TestPaymentMethod.NONE)
+                .when($.Person.subscribes, new Person.Subscribes(ADA, PAID));
+        return visits(invited, ACCOUNT, SUBSCRIBES).whenPays("method:newsletter:" + ACCOUNT, method);
+    }
+
+    static Rehearsal visits(Rehearsal story, String account, Map<String, String> form) {
+        return story.whenSeeing(
+                Pages.verb("newsletter"),
+                world -> new PageRequest(
+                        Objects.requireNonNull(
+                                world.entity(kontor.subscriptions.$.SubscriptionAccount, "newsletter:" + account)
+                                        .token()),
+                        true,
+                        form,
+                        null));
     }
 
     private static Consumer<Rehearsed> gets(Person.@Nullable Subscribed edition, int monthsPaid) {
@@ -78,16 +99,18 @@ class SubscriptionTest {
 
     @Test
     void anOverdueReaderFallsBackToFreeAndRecoversByPaying() {
-        paying(CARD)
+        var overdue = paying(CARD)
                 .givenPaymentMethod(ACCOUNT, EXPIRED_CARD)
                 .after(days(70))
                 .then(gets(FREE, 1))
-                .thenCreates($.Delivery, mail -> mail.to().equals(ADA) && "invoice-unpaid".equals(mail.template()))
-                .whenPays(ACCOUNT + ":2026-12-02", CARD)
-                .after(days(25))
-                .then(gets(PAID, 2))
-                .after(days(10))
+                .thenCreates(
+                        $.Delivery, mail -> mail.to().equals(ADA) && "subscription-unpaid".equals(mail.template()));
+        var debt = ACCOUNT + ":newsletter-2026-12-02-2";
+        visits(overdue, ACCOUNT, Map.of("action", "pay", "invoice", debt))
+                .whenPays(debt, CARD)
                 .then(gets(PAID, 3))
+                .after(days(25))
+                .then(gets(PAID, 4))
                 .thenNothingFails();
     }
 
@@ -108,5 +131,30 @@ class SubscriptionTest {
                 .when($.Person.subscribes, new Person.Subscribes(ADA, PAID))
                 .after(days(40))
                 .then(gets(PAID, 0));
+    }
+
+    @Test
+    void aReaderOfAnEarlierReleaseIsBilledWhenHerPaidMonthEnds() {
+        start().given($.Person, new Person(ADA, null, null, PAID))
+                .given(
+                        $.Readership,
+                        new Readership(ACCOUNT, ADA, Readership.Status.ACTIVE, LocalDate.parse("2026-11-20"), false))
+                .after(days(17))
+                .then(gets(PAID, 0))
+                .after(days(32))
+                .then(gets(PAID, 2))
+                .thenNothingFails();
+    }
+
+    @Test
+    void oneWhoHadCancelledKeepsHerPaidMonthAndPaysNothing() {
+        start().given($.Person, new Person(ADA, null, null, PAID))
+                .given(
+                        $.Readership,
+                        new Readership(ACCOUNT, ADA, Readership.Status.CANCELLED, LocalDate.parse("2026-11-20"), false))
+                .after(days(17))
+                .then(gets(PAID, 0))
+                .after(days(32))
+                .then(gets(FREE, 0));
     }
 }

@@ -6,6 +6,7 @@ import static kontor.sdk.Do.*;
 import static kontor.testkit.TestPaymentMethod.*;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -50,7 +51,11 @@ class YearTest {
         var method = values()[random.nextInt(values().length)];
         var wanted = new Person.Subscribes(reader, PAID);
         switch (random.nextInt(14)) {
-            case 0, 1, 2 -> year.whenAll($.Person.subscribes, List.of(wanted, wanted));
+            case 0, 1, 2 ->
+                SubscriptionTest.visits(
+                        year.whenAll($.Person.subscribes, List.of(wanted, wanted)),
+                        account,
+                        SubscriptionTest.SUBSCRIBES);
             case 3 -> year.when($.Readership.cancel, new Readership.Cancel(reader));
             case 4 -> year.when($.Email.unsubscribed, new Email.Unsubscribed(reader, "newsletter"));
             case 5, 6 -> year.givenPaymentMethod(account, method);
@@ -68,12 +73,12 @@ class YearTest {
     }
 
     private static void checkEditions(Rehearsed world) {
-        for (var invoice : paid(world)) {
-            if (day(invoice).plusMonths(1).isAfter(LocalDate.ofInstant(world.now(), ZoneOffset.UTC))) {
-                var reader = world.entity(
-                        $.Person, world.entity($.Readership, invoice.account()).person());
-                assertThat(reader.subscription()).as(invoice.id()).isNotEqualTo(FREE);
-            }
+        for (var subscription : world.list(kontor.subscriptions.$.SubscriptionAccount)) {
+            var edition = world.entity(
+                            $.Person,
+                            world.entity($.Readership, subscription.account()).person())
+                    .subscription();
+            assertThat(edition).as(subscription.id()).isNotEqualTo(subscription.isServed() ? FREE : PAID);
         }
     }
 
@@ -85,14 +90,19 @@ class YearTest {
                 .isNotEmpty()
                 .extracting(charge -> charge.purpose() + " " + charge.kept())
                 .containsExactlyInAnyOrderElementsOf(paid.stream()
-                        .map(invoice -> invoice.id() + " " + invoice.amount())
+                        .filter(invoice -> invoice.amountAfterCredits().signum() > 0)
+                        .map(invoice -> invoice.id() + " " + invoice.amountAfterCredits())
                         .toList());
-        for (var invoice : paid) {
-            assertThat(paid)
-                    .filteredOn(other -> other.account().equals(invoice.account())
-                            && !day(other).isBefore(day(invoice))
-                            && day(other).isBefore(day(invoice).plusMonths(1)))
-                    .containsExactly(invoice);
+        for (var subscription : world.list(kontor.subscriptions.$.SubscriptionAccount)) {
+            var fees = world.list(kontor.subscriptions.$.SubscriptionPeriod).stream()
+                    .filter(period -> period.account().equals(subscription.account()))
+                    .map(period -> period.fee().amount());
+            var kept = world.charges().stream()
+                    .filter(charge -> String.valueOf(charge.purpose()).startsWith(subscription.account()))
+                    .map(charge -> charge.kept());
+            assertThat(kept.reduce(subscription.balance(), BigDecimal::add))
+                    .as("nobody pays for more than their time")
+                    .isLessThanOrEqualTo(fees.reduce(BigDecimal.ZERO, BigDecimal::add));
         }
         assertThat(world.list($.Invoice))
                 .noneMatch(invoice ->
@@ -104,6 +114,6 @@ class YearTest {
     }
 
     private static LocalDate day(Invoice invoice) {
-        return LocalDate.parse(Objects.requireNonNull(invoice.period()));
+        return Objects.requireNonNull(Objects.requireNonNull(invoice.details()).issuedOn());
     }
 }

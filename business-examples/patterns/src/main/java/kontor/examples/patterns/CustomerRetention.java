@@ -25,6 +25,7 @@ import kontor.examples.vocabulary.Appointment;
 import kontor.examples.vocabulary.Assignment;
 import kontor.examples.vocabulary.Calendar;
 import kontor.examples.vocabulary.Offer;
+import kontor.examples.vocabulary.Plan;
 import kontor.examples.vocabulary.Subscription;
 import kontor.examples.vocabulary.SuccessManager;
 import kontor.sdk.Business;
@@ -49,15 +50,16 @@ public final class CustomerRetention implements Business {
             () -> each($.Account, where($.Account.status.is(ACTIVE)), account -> {
                 var lastActivity = lastActivityOf(account);
                 var sinceActivity = Duration.between(lastActivity, now());
+                if (account.plan() != Plan.FREE) {
+                    db.update($.Account, account.id(), $.Account.healthScore.to(healthAfter(sinceActivity)));
+                }
 
                 if (sinceActivity.compareTo(days(7)) > 0 && !wasAsked(account, lastActivity)) {
                     // Send re-engagement email
                     db.update($.Account, account.id(), $.Account.reengaged.to(now()));
-                    send(
-                            $.Email.send,
-                            Mail.to(account.address(), "re-engagement")
-                                    .with("daysSinceActivity", sinceActivity.toDays())
-                                    .with("newFeatures", newFeaturesSince(lastActivity)));
+                    send(Mail.to(account.address(), "re-engagement")
+                            .with("daysSinceActivity", sinceActivity.toDays())
+                            .with("newFeatures", newFeaturesSince(lastActivity)));
                 }
             }));
 
@@ -76,9 +78,14 @@ public final class CustomerRetention implements Business {
         var back = next($.Subscription.created, $.Subscription.account.is(subscription.account()), days(30));
         var offer = new Offer(subscription.id(), subscription.account(), money("0.5"), "6 months", "all pro features");
         if (back.isEmpty() && !isReplaced(subscription) && db.tryCreate($.Offer, offer)) {
-            send($.Email.send, Mail.to(subscription.customer().email(), "win-back", offer));
+            send(Mail.to(subscription.customer().email(), "win-back", offer));
         }
     });
+
+    // The score has steps, so that it does not drop, and alert a manager, every day.
+    private static int healthAfter(Duration inactivity) {
+        return inactivity.compareTo(days(7)) <= 0 ? 100 : inactivity.compareTo(days(30)) <= 0 ? 50 : 0;
+    }
 
     // A change of plan may report the new subscription first.
     private static boolean isReplaced(Subscription.Terms old) {
@@ -113,7 +120,9 @@ public final class CustomerRetention implements Business {
                     $.Appointment.type.is(wanted.type()),
                     $.Appointment.at.above(now()));
             if (db.count($.Appointment, coming) == 0) {
-                var day = workingDayAfter(now().atZone(UTC).toLocalDate());
+                var last = db.first($.Appointment, where($.Appointment.at.above(now())), $.Appointment.at.descending());
+                var day = workingDayAfter(
+                        LocalDate.ofInstant(last.map(Appointment::at).orElse(now()), UTC));
                 while (!book(day, wanted)) {
                     day = workingDayAfter(day);
                 }
@@ -138,13 +147,9 @@ public final class CustomerRetention implements Business {
 
     static List<Feature> newFeaturesSince(Instant time) {
         return features.stream()
-                .filter(feature ->
-                        isBetween(time, feature.released().atStartOfDay(UTC).toInstant(), now()))
+                .filter(feature -> feature.released().isAfter(LocalDate.ofInstant(time, UTC)))
+                .filter(feature -> !feature.released().isAfter(LocalDate.ofInstant(now(), UTC)))
                 .toList();
-    }
-
-    private static boolean isBetween(Instant from, Instant time, Instant to) {
-        return time.isAfter(from) && !time.isAfter(to);
     }
 
     // An account without any activity counts from its creation.

@@ -21,8 +21,9 @@ import kontor.sdk.builtin.Email.Mail;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Refund;
+import kontor.subscriptions.Subscriptions;
 
-/** Dunning: collects every invoice whose payment has failed, and suspends its account while it is overdue. */
+/** Dunning: collects an invoice whose payment has failed, unless it belongs to a subscription, and suspends its account while it is overdue. */
 public final class Dunning implements Business {
     // Ask the customer after each failure. The link stays the same.
     final Rule remind = on($.Payment.failed, payment -> {
@@ -31,7 +32,7 @@ public final class Dunning implements Business {
                     askToPay(payment.id(), "invoice-unpaid");
                 }
             })
-            .when(payment -> payment.invoice() != null);
+            .when(payment -> payment.invoice() != null && !Subscriptions.isInvoice(payment.id()));
 
     // Charge again after 3, 7 and 14 days
     final Rule retry = on($.Debt.created, debt -> {
@@ -54,7 +55,8 @@ public final class Dunning implements Business {
     // A new payment method pays the debts
     final Rule newMethod = on(
                     $.CheckoutLink.closed, link -> debtsOf(link.account()).forEach(debt -> charge(debt)))
-            .when(link -> link.status() == CheckoutLink.Status.SAVED);
+            .when(link -> link.status() == CheckoutLink.Status.SAVED
+                    || (link.isPaid() && link.page().saveMethod()));
 
     final Rule settled =
             on($.Invoice.updated, invoice -> reviewIfInDebt(invoice.account())).when(invoice -> !isOwed(invoice));
@@ -129,7 +131,7 @@ public final class Dunning implements Business {
         var cleared = db.tryUpdate(
                 $.Account, account, where($.Account.overdueSince.exists()), $.Account.overdueSince.clear());
         if (cleared.isPresent() && move(account, SUSPENDED, ACTIVE)) {
-            send($.Email.send, Mail.to(cleared.get().address(), "account-restored"));
+            send(Mail.to(cleared.get().address(), "account-restored"));
         }
     }
 
@@ -142,12 +144,10 @@ public final class Dunning implements Business {
                 $.CheckoutLink.request,
                 Request.forInvoice(invoice).describedAs(title).savingMethod().until(in(months(36))));
         if (link.isOpen()) {
-            send(
-                    $.Email.send,
-                    Mail.to(addressOf(link.account()), template)
-                            .with("invoice", link.page().description())
-                            .with("amount", link.amount() + " " + Objects.toString(link.currency(), "EUR"))
-                            .with("url", Objects.requireNonNull(link.url())));
+            send(Mail.to(addressOf(link.account()), template)
+                    .with("invoice", link.page().description())
+                    .with("amount", link.amount() + " " + Objects.toString(link.currency(), "EUR"))
+                    .with("url", Objects.requireNonNull(link.url())));
         }
     }
 

@@ -22,36 +22,24 @@ public final class FreemiumConversion implements Business {
     // Usage-based prompts
     final Rule limitReached = on($.Account.limitReached, reached -> {
         var account = db.get($.Account, reached.account());
-        send(
-                $.Email.send,
-                Mail.to(account.address(), "upgrade-prompt")
-                        .with("currentUsage", reached.usage())
-                        .with("limit", reached.limit())
-                        .with("benefit", "Upgrade to continue using " + reached.feature()));
+        send(Mail.to(account.address(), "upgrade-prompt")
+                .with("currentUsage", reached.usage())
+                .with("limit", reached.limit())
+                .with("benefit", "Upgrade to continue using " + reached.feature()));
     });
 
     // Time-based campaigns, once per account
-    final Rule trialEnding = every(
-            $.Daily,
-            () -> each(
-                    $.Account,
-                    where(
-                            $.Account.plan.is(FREE),
-                            $.Account.createdAt.between(ago(days(21)), ago(days(14))),
-                            $.Account.upgradeOffered.missing()),
-                    account -> {
-                        var usage = db.count(
-                                $.Event, where($.Event.account.is(account.id()), $.Event.type.is("feature_used")));
-
-                        if (usage > 50) {
-                            // Active user
-                            var offer = Offer.upgrade(account.id());
-                            db.update($.Account, account.id(), $.Account.upgradeOffered.to(now()));
-                            send(
-                                    $.Email.send,
-                                    Mail.to(account.address(), "upgrade-offer")
-                                            .with("discount", offer.discount())
-                                            .with("duration", offer.duration()));
-                        }
-                    }));
+    final Rule trialEnding = every($.Daily, () -> {
+        var recent = $.Account.plan.is(FREE).and($.Account.createdAt.between(ago(days(21)), ago(days(14))));
+        each($.Account, where(recent, $.Account.upgradeOffered.missing()), account -> {
+            if (db.count($.Event, where($.Event.account.is(account.id()), $.Event.type.is("feature_used"))) > 50) {
+                // Active user
+                var offer = db.upsert($.Offer, Offer.upgrade(account.id()));
+                db.update($.Account, account.id(), $.Account.upgradeOffered.to(now()));
+                send(Mail.to(account.address(), "upgrade-offer")
+                        .with("discount", offer.discount())
+                        .with("duration", offer.duration()));
+            }
+        });
+    });
 }

@@ -31,9 +31,7 @@ public final class KeyHandover implements Business {
                                         $.KeyCode.code.to(code),
                                         $.KeyCode.expires.to(expires))
                                 .isPresent()) {
-                    send(
-                            $.Email.send,
-                            Mail.to(account.address(), "key-code", account).with("code", code));
+                    send(Mail.to(account.address(), "key-code", account).with("code", code));
                 }
             })
             .inOrder();

@@ -11,7 +11,6 @@ import static kontor.sdk.Do.where;
 
 import java.util.Objects;
 import kontor.examples.vocabulary.$;
-import kontor.examples.vocabulary.Account;
 import kontor.examples.vocabulary.Invitation;
 import kontor.examples.vocabulary.User;
 import kontor.sdk.Business;
@@ -58,13 +57,19 @@ public final class ViralLoop implements Business {
                         $.Account.planReason.to("referral-reward"));
 
                 var address = referrer.email() == null ? account.address() : referrer.email();
-                send($.Email.send, Mail.to(address, "referral-milestone").with("milestone", 10));
+                send(Mail.to(address, "referral-milestone").with("milestone", 10));
             })
             .when(referrer -> referrer.account() != null);
 
     // A newcomer gets a user and a free account; mail goes to the account's id, which is the address.
     private static void welcome(User.Side side) {
         db.tryCreate($.User, new User(side.id(), side.account(), null, 0L));
-        db.tryCreate($.Account, Account.of(side.account(), null, null, FREE, ACTIVE, null));
+        db.tryCreate(
+                $.Account,
+                $.Account.of(
+                        side.account(),
+                        $.Account.plan.to(FREE),
+                        $.Account.status.to(ACTIVE),
+                        $.Account.credits.to(0L)));
     }
 }

@@ -26,6 +26,7 @@ import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
 import kontor.testkit.Rehearsal;
+import kontor.testkit.TestPaymentMethod;
 import org.junit.jupiter.api.Test;
 
 /** What follows when the payment of an invoice fails. */
@@ -71,9 +72,15 @@ class DunningTest {
     @Test
     void anAccountStaysSuspendedUntilEveryInvoiceIsPaidOrCredited() {
         var story = unpaid("99", "may", "june").after(days(15));
-        hasStatus(story.whenPays(MAY, CARD), SUSPENDED);
+        // This card is saved, and its later charges need the customer.
+        hasStatus(story.whenPays(MAY, TestPaymentMethod.SECURE_CARD), SUSPENDED);
         hasStatus(story.when($.Invoice.credit, new Invoice.Credit(JUNE, null)), ACTIVE);
         story.then(world -> assertThat(world.list($.CheckoutLink)).noneMatch(CheckoutLink::isOpen));
+    }
+
+    @Test
+    void theCardThatPaysOneOverdueInvoicePaysTheOthers() {
+        hasStatus(unpaid("99", "may", "june").after(days(15)).whenPays(MAY, CARD), ACTIVE);
     }
 
     @Test

@@ -1,55 +1,71 @@
 package kontor.examples.saas;
 
-import static java.time.ZoneOffset.UTC;
 import static kontor.examples.vocabulary.Account.Status.ACTIVE;
 import static kontor.examples.vocabulary.Account.Status.CANCELLED;
 import static kontor.examples.vocabulary.Account.Status.SUSPENDED;
 import static kontor.examples.vocabulary.Account.Status.TRIAL;
 import static kontor.examples.vocabulary.Database.State.READY;
-import static kontor.examples.vocabulary.Plan.ENTERPRISE;
 import static kontor.examples.vocabulary.Plan.FREE;
-import static kontor.examples.vocabulary.Plan.PRO;
 import static kontor.examples.vocabulary.Plan.STARTER;
 import static kontor.sdk.Do.*;
+import static kontor.subscriptions.Plan.included;
+import static kontor.subscriptions.Plan.plan;
+import static kontor.subscriptions.When.AT_PERIOD_END;
+import static kontor.subscriptions.When.NOW;
 
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.YearMonth;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Account;
+import kontor.examples.vocabulary.Contact;
 import kontor.examples.vocabulary.Customer;
 import kontor.examples.vocabulary.Database;
 import kontor.examples.vocabulary.Plan;
 import kontor.examples.vocabulary.Subscription;
 import kontor.examples.vocabulary.UsageRecord;
 import kontor.sdk.Business;
+import kontor.sdk.KontorException;
 import kontor.sdk.Missed;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.API.GenerateKey;
 import kontor.sdk.builtin.Analytics.Track;
-import kontor.sdk.builtin.CheckoutLink.Request;
 import kontor.sdk.builtin.Email.Mail;
-import kontor.sdk.builtin.Invoice;
-import kontor.sdk.builtin.Payment.Charge;
-import org.jspecify.annotations.Nullable;
+import kontor.sdk.builtin.Event;
+import kontor.sdk.words.Field;
+import kontor.sdk.words.Money;
+import kontor.subscriptions.SubscriptionAccount;
+import kontor.subscriptions.SubscriptionAccount.Kind;
+import kontor.subscriptions.Subscriptions;
 
 /** Acme Analytics: trials, conversion, churn and usage billing. */
 public final class AcmeAnalytics implements Business {
     static final Product product = new Product("Analytics Platform", "Business Intelligence");
 
     static final Duration GRACE = days(7);
+    private static final String FROM_PAGE = "page-";
 
     // Pricing tiers
-    static final Map<Plan, Tier> plans = Map.of(
-            FREE, new Tier(money("0"), List.of()),
-            STARTER, new Tier(money("29"), List.of("basic-analytics", "1-user")),
-            PRO, new Tier(money("99"), List.of("advanced-analytics", "10-users", "api-access")),
-            ENTERPRISE, new Tier(money("499"), List.of("all-features", "unlimited-users", "white-label")));
+    static final Subscriptions subscriptions = Subscriptions.of(
+                    plan("starter")
+                            .monthly(eur("29"))
+                            .features("basic-analytics", "1-user")
+                            .limit("basic-analytics", 100)
+                            .metered("calls", included(10_000), eur("0.01")),
+                    plan("pro")
+                            .monthly(eur("99"))
+                            .features("advanced-analytics", "10-users", "api-access")
+                            .metered("calls", included(10_000), eur("0.01")),
+                    plan("enterprise")
+                            .monthly(eur("499"))
+                            .features("all-features", "unlimited-users", "white-label")
+                            .metered("calls", included(10_000), eur("0.01")))
+            .counting("calls", AcmeAnalytics::callsOf)
+            .addresses(account -> db.get($.Account, account).address())
+            .beforeInvoice(AcmeAnalytics::spendCredits);
 
     @Override
     public String name() {
@@ -68,7 +84,7 @@ public final class AcmeAnalytics implements Business {
             send($.API.generateKey, new GenerateKey(account.id()));
 
             // Send welcome email
-            send($.Email.send, Mail.to(customer.email(), "welcome", customer, account, product));
+            send(Mail.to(customer.email(), "welcome", customer, account, product));
 
             // Notify team
             var company = customer.company() == null ? "" : " (" + customer.company() + ")";
@@ -76,61 +92,47 @@ public final class AcmeAnalytics implements Business {
         });
 
         // Trial ending reminder: once per account
-        final Rule trialEnding = every(
-                $.Daily,
-                () -> each(
-                        $.Account,
-                        where(
-                                $.Account.status.is(TRIAL),
-                                $.Account.trialEnds.between(now(), in(days(3))),
-                                $.Account.trialReminded.missing()),
-                        account -> {
-                            db.update($.Account, account.id(), $.Account.trialReminded.to(now()));
-                            send(
-                                    $.Email.send,
-                                    Mail.to(account.address(), "trial-ending", account)
-                                            .with("daysRemaining", daysUntil(account.trialEnds())));
-                        }));
+        final Rule trialEnding = every($.Daily, () -> {
+            var ending = $.Account.status.is(TRIAL).and($.Account.trialEnds.between(now(), in(days(3))));
+            each($.Account, where(ending, $.Account.trialReminded.missing()), account -> {
+                db.update($.Account, account.id(), $.Account.trialReminded.to(now()));
+                var left = Duration.between(now(), Objects.requireNonNull(account.trialEnds()));
+                send(withPage(account, "trial-ending").with("daysRemaining", Math.ceilDiv(left.toSeconds(), 86_400)));
+            });
+        });
 
         // Trial over: a timer from the start of the trial to its end
         final Rule trialOver = on($.Account.created, account -> {
                     sleepUntil(Objects.requireNonNull(account.trialEnds()));
-                    var later = db.find($.Account, account.id());
-                    if (later.isPresent() && later.get().status() == TRIAL) {
-                        send($.Email.send, Mail.to(account.address(), "trial-over", account));
-                    }
+                    db.find($.Account, account.id())
+                            .filter(later -> later.status() == TRIAL)
+                            .ifPresent(later -> send(withPage(later, "trial-over")));
                 })
                 .when(account -> account.status() == TRIAL && account.trialEnds() != null);
 
         // Convert to paid
         final Rule conversion = on($.Subscription.created, subscription -> {
             var before = db.get($.Account, subscription.account());
-            // A change to the free plan ends the paid one
-            if (subscription.plan() == FREE && isSubscriber(before)) {
-                db.update(
-                        $.Account,
-                        before.id(),
-                        $.Account.endedPlan.to(boughtPlan(before)),
-                        $.Account.cancelled.to(now()));
+            Upgrade.beforeSubscribing(before);
+            if (subscription.plan() == FREE) {
+                subscriptions.cancel(before.id(), NOW);
+            } else if (!subscription.id().startsWith(FROM_PAGE)) {
+                subscriptions.subscribe(before.id(), subscription.plan().key());
             }
-            var since = isSubscriber(before) ? before.subscribed() : now();
-            db.update(
+            var account = db.update(
                     $.Account,
-                    subscription.account(),
+                    before.id(),
                     $.Account.status.to(ACTIVE),
                     $.Account.plan.to(subscription.plan()),
                     $.Account.planReason.clear(),
                     $.Account.subscription.to(subscription.id()),
                     $.Account.confirmed.to(now()),
                     $.Account.resubscribed.to(
-                            before.subscription() != null || before.status() == CANCELLED || isSubscriber(before)),
-                    $.Account.boughtPlan.to(subscription.plan()),
-                    since == null ? $.Account.subscribed.clear() : $.Account.subscribed.to(since));
+                            before.subscription() != null || (before.status() != TRIAL && before.plan() != FREE)));
 
-            send(
-                    $.Email.send,
-                    Mail.to(subscription.customer().email(), "subscription-confirmed")
-                            .with("subscription", subscription));
+            send(withPage(account, "subscription-confirmed")
+                    .to(subscription.customer().email())
+                    .with("subscription", subscription));
 
             // Track conversion
             send(
@@ -144,49 +146,35 @@ public final class AcmeAnalytics implements Business {
         // Handle churn
         final Rule churn = on($.Subscription.cancelled, subscription -> {
             // Send exit survey
-            send(
-                    $.Email.send,
-                    Mail.to(subscription.customer().email(), "exit-survey").with("subscription", subscription));
+            send(Mail.to(subscription.customer().email(), "exit-survey").with("subscription", subscription));
 
             // Downgrade account after grace period, unless the customer has returned
             var cancelled = now();
             sleep(GRACE);
-            var account = db.get($.Account, subscription.account());
-            if (!hasUnrecordedReturn(account)
-                    && !close(account, subscription, cancelled)
-                    && isSubscriber(account)
-                    && account.confirmed() != null
-                    && account.confirmed().isBefore(cancelled)) {
-                api.slack.send(
-                        "billing",
-                        account.id() + " has cancelled " + subscription.id() + ", but is still billed for "
-                                + account.subscription());
-            }
+            db.tryUpdate(
+                    $.Account,
+                    subscription.account(),
+                    Account.endsWith(subscription, cancelled),
+                    $.Account.status.to(CANCELLED),
+                    $.Account.plan.clear());
         });
+
+        // What customers do on their page, and what becomes of their payments
+        final Rule selfService = subscriptions
+                .onAny(event -> {
+                    switch (event.kind()) {
+                        case STARTED, CHANGED -> report(event, $.Subscription.created);
+                        case ENDED -> report(event, $.Subscription.cancelled);
+                        case SUSPENDED -> move(event.account(), ACTIVE, SUSPENDED);
+                        case RECOVERED -> move(event.account(), SUSPENDED, ACTIVE);
+                        default -> {}
+                    }
+                })
+                .when(event -> event.byCustomer() || event.kind() == Kind.SUSPENDED || event.kind() == Kind.RECOVERED);
     }
 
     // Usage-based billing
     static final class Billing {
-        // Ask a new subscriber for a card
-        final Rule firstCard = on($.Subscription.created, subscription -> {
-                    if (!api.stripe.hasPaymentMethod(subscription.account())) {
-                        send($.Account.changeCard, new Account.ChangeCard(subscription.account()));
-                    }
-                })
-                .when(subscription -> subscription.plan() != FREE);
-
-        final Rule changeCard = on($.Account.changeCard, wanted -> {
-            var account = db.get($.Account, wanted.account());
-            var link = send($.CheckoutLink.request, Request.forPaymentMethod("card:" + account.id(), account.id()));
-            if (link.isOpen()) {
-                send(
-                        $.Email.send,
-                        Mail.to(account.address(), "payment-method")
-                                .with("url", Objects.requireNonNull(link.url()))
-                                .with("expires", link.expires()));
-            }
-        });
-
         // Track API usage
         final Rule trackUsage = on($.API.called.accepted(), call -> {
                     var account = Objects.requireNonNull(call.account());
@@ -194,48 +182,46 @@ public final class AcmeAnalytics implements Business {
                 })
                 .when(call -> call.account() != null);
 
-        // Generate monthly invoices, for the month that has ended
+        // Generate monthly invoices: each subscription renews on its own day, and those of earlier releases on the 1st
         final Rule generateInvoices = every("0 0 1 * *", () -> {
-                    var month = YearMonth.from(now().atZone(UTC)).minusMonths(1);
-
-                    var open = $.Account.status.in(ACTIVE, SUSPENDED).and($.Account.plan.not(FREE));
-                    var justLeft = $.Account.cancelled.atLeast(startOf(month).minus(GRACE));
-
-                    each($.Account, where(open.or(justLeft)), account -> {
-                        // A month that is billed again keeps its invoice, although the plan may have changed
-                        var billed = db.find($.Invoice, account.id() + ":" + month);
-                        if (billed.filter(invoice ->
-                                        invoice.status() == Invoice.Status.PAID && invoice.credited() == null)
-                                .isPresent()) {
-                            return;
-                        }
-
-                        // Calculate charges
-                        var plan = planToBill(account, month);
-                        var usage = callsOf(account, month);
-                        var usageCharge = money("0.01").multiply(BigDecimal.valueOf(Math.max(0, usage - 10_000)));
-                        // Of a grace period that reaches into a month, only the calls are billed.
-                        if (plan == FREE
-                                && (account.status() != CANCELLED || usageCharge.compareTo(Rebates.LEAST_CHARGE) < 0)) {
-                            return;
-                        }
-                        var items = Rebates.deduct(
-                                account,
-                                month,
-                                new Invoice.Item(
-                                        nameOf(plan) + " plan", tierOf(plan).price(), null),
-                                new Invoice.Item("API usage", usageCharge, usage));
-
-                        // Create invoice
-                        var total = items.stream().map(Invoice.Item::amount).reduce(BigDecimal.ZERO, BigDecimal::add);
-                        var invoice = send(
-                                $.Invoice.create, new Invoice.Create(account.id(), total, items, month.toString()));
-
-                        // Charge customer; the pattern Dunning takes over if that fails
-                        send($.Payment.charge, new Charge(invoice.id()));
-                    });
+                    Upgrade.takeOverAll();
+                    subscriptions.billDue();
                 })
-                .missed(Missed.ALL);
+                .missed(Missed.ALL)
+                .without(Rule.Guarantee.EACH_THROWS);
+
+        // Nothing is renewed in the grace period
+        final Rule stop = on($.Subscription.cancelled, subscription -> {
+            var account = db.get($.Account, subscription.account());
+            Upgrade.takeOver(account);
+            if (!Boolean.TRUE.equals(account.resubscribed())
+                    || subscription.id().equals(account.subscription())) {
+                subscriptions.cancel(account.id(), AT_PERIOD_END);
+            } else {
+                api.slack.send(
+                        "billing",
+                        account.id() + " has cancelled " + subscription.id() + ", but is still billed for "
+                                + account.subscription());
+            }
+        });
+
+        // A closed account gets its unused days back, and an overdue one stays suspended, whoever has changed it
+        final Rule follow = on($.Account.status.changes(), account -> {
+            if (account.status() == CANCELLED) {
+                subscriptions.cancel(account.id(), NOW);
+            } else if (subscriptions.get(account.id()).status() == SubscriptionAccount.Status.SUSPENDED) {
+                move(account.id(), ACTIVE, SUSPENDED);
+            }
+        });
+
+        final Rule deleted = on($.Account.deleted, account -> subscriptions.cancel(account.id(), NOW));
+
+        final Rule discount = on(
+                $.Offer.created,
+                offer -> subscriptions.discount(offer.account(), offer.id(), offer.percent(), offer.months()));
+
+        final Rule changeCard = on(
+                $.Account.changeCard, wanted -> send(withPage(db.get($.Account, wanted.account()), "payment-method")));
     }
 
     // Infrastructure
@@ -249,22 +235,44 @@ public final class AcmeAnalytics implements Business {
 
     /** Feature flags. */
     public static final class Features {
-        private Features() {}
+        // A limit counts the last 30 days
+        final Rule use = on($.Account.use, wanted -> {
+            var account = db.get($.Account, wanted.account());
+            var feature = wanted.feature();
+            if (!account.isServedAt(now()) || !check(account, feature)) {
+                throw refuse("the account " + account.id() + " needs a plan with " + feature);
+            }
+            var recent = $.Event.account.is(account.id()).and($.Event.timestamp.above(ago(days(30))));
+            long usage =
+                    db.count($.Event, where(recent, new Field<Event, String>($.Event, "data.feature").is(feature)));
+            long limit = planOf(account).orElseThrow().limitOf(feature);
+            if (usage >= limit) {
+                throw refuse(
+                        "the account " + account.id() + " has used " + feature + " " + limit + " times in 30 days");
+            }
+            db.create($.Event, new Event(newId(), "feature_used", account.id(), now(), Map.of("feature", feature)));
+            send($.Analytics.track, Track.of("activity", account.id()));
+            if (usage + 1 == limit) {
+                send($.Account.limitReached, new Account.LimitReached(account.id(), feature, limit, limit));
+            }
+        });
 
         /** Returns whether an account has a feature. A suspended account, or one without a plan, has none. */
         public static boolean check(Account account, String feature) {
-            var features = account.plan() == null || account.status() == SUSPENDED
-                    ? List.of()
-                    : tierOf(account.plan()).features();
-            return features.contains(feature) || features.contains("all-features");
+            return planOf(account)
+                    .filter(plan -> plan.has(feature) || plan.has("all-features"))
+                    .isPresent();
+        }
+
+        private static Optional<kontor.subscriptions.Plan> planOf(Account account) {
+            return Optional.ofNullable(account.plan())
+                    .filter(plan -> plan != FREE && account.status() != SUSPENDED)
+                    .map(plan -> subscriptions.planNamed(plan.key()));
         }
     }
 
     /** The product on sale. */
     record Product(String name, String category) {}
-
-    /** The monthly price and the features of a plan. */
-    record Tier(BigDecimal price, List<String> features) {}
 
     // A referral may have created the account before its owner signed up.
     private static Account onTrial(Customer customer, Instant ends) {
@@ -285,82 +293,66 @@ public final class AcmeAnalytics implements Business {
                 .orElseThrow(() -> refuse("there is an account for " + fresh.id() + " already"));
     }
 
-    // A subscriber's last month is billed afterwards, at the plan that was bought.
-    private static boolean close(Account account, Subscription.Terms terms, Instant cancelled) {
-        var ending = Account.endsWith(terms, cancelled);
-        var status = $.Account.status.to(CANCELLED);
-        var plan = $.Account.plan.clear();
-        var billed = $.Account.endedPlan.to(boughtPlan(account));
-        var closed = isSubscriber(account)
-                ? db.tryUpdate($.Account, account.id(), ending, status, plan, billed, $.Account.cancelled.to(cancelled))
-                : db.tryUpdate($.Account, account.id(), ending, status, plan);
-        return closed.isPresent();
-    }
-
-    // An account of an earlier release does not name its subscription.
-    private static boolean hasUnrecordedReturn(Account account) {
-        return account.subscription() == null
-                && next($.Subscription.created, about(account.id()), Duration.ZERO)
-                        .isPresent();
-    }
-
-    // Every month from the subscription to its cancellation is billed, unless the account was suspended throughout.
-    private static Plan planToBill(Account account, YearMonth month) {
-        var stays = isSubscriber(account)
-                && (account.subscribed() == null || account.subscribed().isBefore(now()));
-        var left = account.cancelled() != null && !account.cancelled().isBefore(startOf(month));
-        var lockedOut = account.overdueSince() != null && account.overdueSince().isBefore(startOf(month));
-        if (lockedOut || !(stays || left)) {
-            return FREE;
+    // A production node without a public URL has no links.
+    private static Mail withPage(Account account, String template) {
+        Upgrade.beforeSubscribing(account);
+        var mail = Mail.to(account.address(), template, account);
+        try {
+            return mail.with("url", subscriptions.link(account.id()));
+        } catch (KontorException noAddress) {
+            return mail;
         }
-        return stays ? boughtPlan(account) : Objects.requireNonNullElse(account.endedPlan(), FREE);
     }
 
-    private static boolean isSubscriber(Account account) {
-        return (account.status() == ACTIVE || account.status() == SUSPENDED) && boughtPlan(account) != FREE;
+    // The other rules and the patterns hear of the page as they do of any other source.
+    private static void report(SubscriptionAccount.Changed event, kontor.sdk.words.Event<Subscription.Terms> verb) {
+        var account = db.get($.Account, event.account());
+        var plan = Plan.valueOf(Objects.requireNonNull(event.plan()).toUpperCase(Locale.ROOT));
+        var id = event.kind() == Kind.ENDED && account.subscription() != null
+                ? account.subscription()
+                : FROM_PAGE + newId();
+        var contact =
+                new Contact(Objects.requireNonNullElse(account.customer(), account.id()), account.address(), null);
+        send(
+                verb,
+                new Subscription.Terms(
+                        id,
+                        account.id(),
+                        contact,
+                        plan,
+                        Objects.requireNonNull(event.price()).amount()));
     }
 
-    // Referrals earn only the plan pro, so any other was bought afterwards.
-    private static Plan boughtPlan(Account account) {
-        var isGift =
-                "referral-reward".equals(account.planReason()) ? account.plan() == PRO : account.planReason() != null;
-        return account.plan() == null || isGift
-                ? Objects.requireNonNullElse(account.boughtPlan(), FREE)
-                : account.plan();
+    // The pattern Dunning has its own reasons to suspend an account.
+    private static void move(String account, Account.Status from, Account.Status to) {
+        db.tryUpdate(
+                $.Account,
+                account,
+                where($.Account.status.is(from), $.Account.overdueSince.missing()),
+                $.Account.status.to(to));
+    }
+
+    // A credit is worth one euro.
+    private static void spendCredits(String account, Money due) {
+        long credits = Math.min(
+                db.find($.Account, account).map(Account::credits).orElse(0L),
+                due.amount().longValue());
+        if (credits > 0) {
+            db.update($.Account, account, $.Account.credits.minus(credits));
+            subscriptions.credit(account, eur(Long.toString(credits)));
+        }
     }
 
     // Calls that were refused because the account was closed are free.
-    private static long callsOf(Account account, YearMonth month) {
-        var from = startOf(month);
-        var to = startOf(month.plusMonths(1));
-        var calls = where(
-                $.UsageRecord.account.is(account.id()),
-                $.UsageRecord.timestamp.atLeast(from),
-                $.UsageRecord.timestamp.below(to));
-        var refused = where(
-                $.Event.account.is(account.id()),
-                $.Event.type.is("call_refused"),
-                $.Event.timestamp.atLeast(from),
-                $.Event.timestamp.below(to));
-        return Math.max(0, db.count($.UsageRecord, calls) - db.count($.Event, refused));
-    }
-
-    private static Tier tierOf(Plan plan) {
-        return Objects.requireNonNull(plans.get(plan));
-    }
-
-    private static String nameOf(Plan plan) {
-        return plan.name().toLowerCase(Locale.ROOT);
-    }
-
-    // Whole days, rounded up.
-    private static long daysUntil(@Nullable Instant end) {
-        return end == null
-                ? 0
-                : Duration.between(now(), end).plusDays(1).minusNanos(1).toDays();
-    }
-
-    private static Instant startOf(YearMonth month) {
-        return month.atDay(1).atStartOfDay(UTC).toInstant();
+    static long callsOf(String account, Instant from, Instant until) {
+        var calls = $.UsageRecord.timestamp.atLeast(from).and($.UsageRecord.timestamp.below(until));
+        var refused = $.Event.type
+                .is("call_refused")
+                .and($.Event.timestamp.atLeast(from))
+                .and($.Event.timestamp.below(until));
+        return Math.max(
+                0,
+                db.count($.UsageRecord, where($.UsageRecord.account.is(account), calls))
+                        - db.count($.Event, where($.Event.account.is(account), refused)));
     }
 }

@@ -90,7 +90,7 @@ class CrashTest {
         rehearse(AcmeAnalytics.class)
                 .given($.Account, account(ADA.email(), ACTIVE, Plan.PRO))
                 .when($.Subscription.cancelled, TERMS)
-                .afterCrashAtEveryStep()
+                .afterCrashAtEveryStep(CrashTest::books)
                 .after(days(7).minusSeconds(1))
                 .thenNothingUpdates($.Account)
                 .after(days(7))
@@ -112,7 +112,7 @@ class CrashTest {
     }
 
     @Test
-    void everyActiveAccountIsBilledAndChargedOnceForTheMonthThatHasEnded() {
+    void everySubscriberOfAnEarlierReleaseIsBilledAndChargedOnceForTheMonthThatHasEnded() {
         rehearse(AcmeAnalytics.class)
                 .at(Instant.parse("2026-11-30T12:00:00Z"))
                 .given($.Account, account("ada@example.com", ACTIVE, Plan.PRO))
@@ -121,7 +121,7 @@ class CrashTest {
                 .given($.Account, account("joe@example.com", ACTIVE, Plan.ENTERPRISE))
                 .given($.UsageRecord, used("u-1", "eve@example.com", "2026-11-15T00:00:00Z"))
                 .given($.UsageRecord, used("u-2", "eve@example.com", "2026-10-31T23:59:59Z"))
-                .afterCrashAtEveryStep()
+                .afterCrashAtEveryStep(CrashTest::books)
                 .after(days(1))
                 .thenNothingFails()
                 .then(world -> {
@@ -139,6 +139,17 @@ class CrashTest {
                     assertThat(world.list($.Invoice))
                             .allSatisfy(invoice -> assertThat(invoice.status()).isEqualTo(Invoice.Status.PAID));
                 });
+    }
+
+    private static List<?> books(Rehearsed world) {
+        return List.of(
+                world.list($.Account),
+                world.list($.Invoice),
+                mails(world),
+                world.charges().stream()
+                        .map(charge -> charge.purpose() + " " + charge.kept())
+                        .sorted()
+                        .toList());
     }
 
     private static UsageRecord used(String id, String account, String time) {

@@ -16,6 +16,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import kontor.examples.patterns.CustomerRetention;
 import kontor.examples.patterns.Dunning;
 import kontor.examples.patterns.ViralLoop;
@@ -28,12 +30,15 @@ import kontor.examples.vocabulary.Subscription;
 import kontor.examples.vocabulary.UsageRecord;
 import kontor.examples.vocabulary.User;
 import kontor.sdk.builtin.Event;
+import kontor.sdk.pages.PageRequest;
+import kontor.sdk.pages.Pages;
 import kontor.testkit.Rehearsal;
 import org.junit.jupiter.api.Test;
 
 /** Subscribers who are new, leave, return or have earned something. Each story begins on 2 November 2026. */
 class SubscribersTest {
     private static final String ADA = "ada@example.com";
+    private static final String DEBT = ADA + ":subscription-2026-11-02-1";
     private static final Subscription.Terms FIRST = terms("s-1", ADA, PRO);
     private static final Subscription.Terms SECOND = terms("s-2", ADA, ENTERPRISE);
 
@@ -68,16 +73,53 @@ class SubscribersTest {
 
     @Test
     void aStrangerSavesACardAndLaterReplacesIt() {
+        var story = visits(
+                        signedUp()
+                                .givenPaymentMethod(ADA, NONE)
+                                .when($.Account.changeCard, new Account.ChangeCard(ADA)),
+                        choice("pro"))
+                .whenPays("method:subscription:" + ADA, CARD)
+                .after(days(20))
+                .givenPaymentMethod(ADA, EXPIRED_CARD);
+        visits(story, Map.of("action", "method"))
+                .whenPays("method:subscription:" + ADA, CARD)
+                .after(days(20));
+        pays(story.thenNothingSends($.Payment.failed), "99.00", "99.00");
+        hasStatus(story, ACTIVE);
+    }
+
+    private static Map<String, String> choice(String plan) {
+        return Map.of("action", "choose", "plan", plan, "interval", "month", "dueNow", "499", "price", "499");
+    }
+
+    private static Rehearsal visits(Rehearsal story, Map<String, String> form) {
+        return story.whenSeeing(
+                Pages.verb("subscription"),
+                world -> new PageRequest(
+                        Objects.requireNonNull(
+                                world.entity(kontor.subscriptions.$.SubscriptionAccount, "subscription:" + ADA)
+                                        .token()),
+                        true,
+                        form,
+                        null));
+    }
+
+    @Test
+    void aCustomerUpgradesAndCancelsOnHerPageAndThePatternsHearOfIt() {
+        var story = visits(subscribed().after(days(15)), choice("enterprise"));
+        story.then(world -> assertThat(world.entity($.Account, ADA).plan()).isEqualTo(ENTERPRISE));
+        hasStatus(visits(story, Map.of("action", "cancel")).after(days(21)), ACTIVE);
+        hasStatus(story.after(days(2)), CANCELLED);
+        pays(story.after(days(30)).thenCreates($.Offer, offer -> offer.account().equals(ADA)), "99.00", "200.00");
+    }
+
+    @Test
+    void aMonthOnEnterpriseWithItsLastHourOnStarterCostsNearlyAMonthOfEnterprise() {
         var story = signedUp()
-                .givenPaymentMethod(ADA, NONE)
-                .when($.Subscription.created, FIRST)
-                .whenPays("card:" + ADA, CARD)
-                .after(days(30))
-                .givenPaymentMethod(ADA, EXPIRED_CARD)
-                .when($.Account.changeCard, new Account.ChangeCard(ADA))
-                .whenPays("card:" + ADA, CARD)
-                .after(days(31));
-        pays(story.thenNothingCreates($.Debt), "99.00", "99.00");
+                .when($.Subscription.created, SECOND)
+                .after(days(30).minusHours(1))
+                .when($.Subscription.created, terms("s-3", ADA, Plan.STARTER));
+        pays(story.after(days(1)), "499.00", "28.35");
     }
 
     @Test
@@ -110,8 +152,9 @@ class SubscribersTest {
                 subscribed()
                         .when($.Subscription.created, SECOND)
                         .when($.Subscription.cancelled, FIRST)
-                        .after(days(61)),
-                "499.00",
+                        .after(days(35)),
+                "99.00",
+                "400.00",
                 "499.00");
     }
 
@@ -127,30 +170,29 @@ class SubscribersTest {
     }
 
     @Test
-    void aCancelledTrialCostsNothingAndAChangeToTheFreePlanCostsItsMonth() {
+    void aCancelledTrialCostsNothingAndAChangeToTheFreePlanCostsItsDays() {
         pays(signedUp().when($.Subscription.cancelled, FIRST).after(days(35)));
-        pays(subscribed().when($.Subscription.created, terms("s-3", ADA, FREE)).after(days(65)), "99.00");
+        pays(
+                subscribed()
+                        .after(days(10))
+                        .when($.Subscription.created, terms("s-3", ADA, FREE))
+                        .after(days(65)),
+                "33.00");
     }
 
     @Test
-    void theLastMonthIsBilledOnceOnEitherSideOfTheFirst() {
-        for (var time : List.of("2026-11-10T00:00:00Z", "2026-11-24T00:00:00Z", "2026-11-28T00:00:00Z")) {
-            pays(
-                    subscribed()
-                            .until(Instant.parse(time))
-                            .when($.Subscription.cancelled, FIRST)
-                            .after(days(70)),
-                    "99.00");
-        }
+    void theDaysAfterTheGracePeriodAreRefundedAndNothingIsRenewedInIt() {
+        pays(subscribed().after(days(3)).when($.Subscription.cancelled, FIRST).after(days(70)), "33.00");
+        pays(subscribed().after(days(28)).when($.Subscription.cancelled, FIRST).after(days(70)), "99.00");
     }
 
     @Test
     void theCallsOfAGracePeriodAreBilledButRefusedOnesAreNot() {
         var story = subscribed()
-                .after(days(26))
+                .after(days(23))
                 .when($.Subscription.cancelled, FIRST)
-                .after(days(20));
-        var time = Instant.parse("2026-12-02T00:00:00Z");
+                .after(days(5));
+        var time = Instant.parse("2026-11-28T00:00:00Z");
         for (int call = 0; call < 10_101; call++) {
             story.given($.UsageRecord, new UsageRecord("u-" + call, ADA, null, time, 1));
         }
@@ -167,7 +209,7 @@ class SubscribersTest {
         for (int friend = 0; friend < 10; friend++) {
             story.when($.User.referred.by($.User), referral(ADA, friend));
         }
-        pays(story.when($.Subscription.created, FIRST).after(days(92)), "98.00", "99.00");
+        pays(story.when($.Subscription.created, FIRST).after(days(65)), "98.00", "99.00");
     }
 
     @Test
@@ -177,8 +219,7 @@ class SubscribersTest {
                 .when($.Subscription.cancelled, FIRST)
                 .after(days(35));
         pays(
-                story.when($.Subscription.created, FIRST).after(days(210)),
-                "99.00",
+                story.when($.Subscription.created, FIRST).after(days(190)),
                 "99.00",
                 "49.50",
                 "49.50",
@@ -196,7 +237,7 @@ class SubscribersTest {
                 rehearse(AcmeAnalytics.class)
                         .given($.Account, offered)
                         .when($.Subscription.created, FIRST)
-                        .after(days(120)),
+                        .after(days(95)),
                 "79.20",
                 "79.20",
                 "79.20",
@@ -204,22 +245,28 @@ class SubscribersTest {
     }
 
     private static Rehearsal leftInDebt() {
-        return subscribed()
+        return signedUp()
                 .givenPaymentMethod(ADA, EXPIRED_CARD)
+                .when($.Subscription.created, FIRST)
                 .when($.Subscription.cancelled, FIRST)
                 .after(days(65));
     }
 
+    private static Rehearsal paysHerDebt(Rehearsal story) {
+        return visits(story, Map.of("action", "pay", "invoice", DEBT)).whenPays(DEBT, CARD);
+    }
+
     @Test
     void payingADebtDoesNotUndoACancellation() {
-        hasStatus(leftInDebt().whenPays(ADA + ":2026-11", CARD), CANCELLED);
+        hasStatus(paysHerDebt(leftInDebt()), CANCELLED);
     }
 
     @Test
     void subscribingAgainDoesNotEndADebtAndASuspendedMonthIsFree() {
         var story = leftInDebt().when($.Subscription.created, SECOND).after(days(31));
         hasStatus(story, SUSPENDED);
-        hasStatus(story.whenPays(ADA + ":2026-11", CARD), ACTIVE);
-        story.then(world -> assertThat(world.list($.Invoice)).hasSize(1));
+        hasStatus(paysHerDebt(story), ACTIVE);
+        // She has had seven days, and gets the offer to come back.
+        pays(story, "23.10", "249.50");
     }
 }

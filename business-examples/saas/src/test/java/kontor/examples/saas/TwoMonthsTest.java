@@ -64,7 +64,7 @@ class TwoMonthsTest {
             acme.when($.API.called, calledBy(ADA));
         }
         acme.when($.API.called, calledBy(EVE));
-        // The last second of November still counts for November.
+        // This one is billed with the others, when her subscription ends.
         acme.until(time("2026-11-30T23:59:59Z")).when($.API.called, calledBy(ADA));
     }
 

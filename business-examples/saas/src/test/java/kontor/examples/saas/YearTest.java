@@ -7,13 +7,15 @@ import static kontor.examples.vocabulary.Plan.FREE;
 import static kontor.examples.vocabulary.Plan.PRO;
 import static kontor.examples.vocabulary.Plan.STARTER;
 import static kontor.sdk.Do.days;
+import static kontor.sdk.Do.money;
 import static kontor.sdk.Do.where;
 import static kontor.testkit.Rehearsal.rehearse;
-import static kontor.testkit.TestPaymentMethod.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import kontor.examples.apifirst.APIBusiness;
@@ -27,6 +29,7 @@ import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Usage;
 import kontor.seeds.Seeded;
 import kontor.seeds.Seeds;
+import kontor.subscriptions.SubscriptionAccount;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.Rehearsed;
 import kontor.testkit.TestCustomers;
@@ -79,7 +82,7 @@ class YearTest {
     // Each of these months costs 0.30, which is too little for Stripe.
     private static void developerCalls(Rehearsal story) {
         story.given($.Account, Account.of(DEVELOPER, null, null, FREE, ACTIVE, null))
-                .givenPaymentMethod(DEVELOPER, NONE);
+                .givenPaymentMethod(DEVELOPER, TestPaymentMethod.CARD);
         for (int call = 0; call < 4 * 1_150; call++) {
             story.given(
                     $.Usage, new Usage("u-" + call, DEVELOPER, null, Rehearsal.START.plus(days(call % 4 * 70L)), 1));
@@ -120,31 +123,48 @@ class YearTest {
     private static void booksAgree(Rehearsed world) {
         var paid = world.list($.Invoice).stream()
                 .filter(invoice -> invoice.status() == Invoice.Status.PAID
-                        && invoice.amount().signum() > 0)
-                .map(invoice -> invoice.id() + " " + invoice.amount());
+                        && invoice.amountAfterCredits().signum() > 0)
+                .map(invoice -> invoice.id() + " " + invoice.amountAfterCredits());
         assertThat(world.charges())
+                .filteredOn(charge -> charge.kept().signum() > 0)
                 .extracting(charge -> charge.purpose() + " " + charge.kept())
                 .isNotEmpty()
                 .containsExactlyInAnyOrderElementsOf(paid.toList());
         assertThat(invoicesOf(world, DEVELOPER))
                 .extracting(invoice -> invoice.amount().toPlainString())
-                .containsExactly("0.00", "0.60", "0.00", "0.60");
+                .containsExactly("0.00", "0.00", "0.60", "0.00", "0.60");
         assertThat(world.deliveries()).noneMatch(mail -> mail.body().contains("KON-"));
     }
 
     private static void isTreatedFairly(Rehearsed world, String id, boolean subscribes) {
         var account = world.entity($.Account, id);
         var invoices = invoicesOf(world, id);
-        var owes = invoices.stream().anyMatch(invoice -> invoice.status() == Invoice.Status.OPEN);
-        assertThat(account.isServedAt(world.now())).as("%s", account).isEqualTo(subscribes && !owes);
+        var owes = invoices.stream()
+                .anyMatch(invoice -> invoice.status() == Invoice.Status.OPEN
+                        && invoice.amountAfterCredits().compareTo(money("0.50")) >= 0);
+        var overdue = world.list(kontor.subscriptions.$.SubscriptionAccount).stream()
+                .filter(one -> one.account().equals(id))
+                .anyMatch(SubscriptionAccount::hasOverdueInvoice);
+        assertThat(account.isServedAt(world.now()) && !overdue)
+                .as("%s", account)
+                .isEqualTo(subscribes && !overdue);
+        assertThat(!overdue || owes).as("%s is suspended only for a debt", id).isTrue();
 
         var earned = 10 * world.find($.User, id).map(User::referralCount).orElse(0L);
-        var spent = invoices.stream()
-                .flatMap(invoice -> invoice.items().stream())
-                .filter(item -> item.description().equals("Credits"))
-                .mapToLong(item -> -item.amount().longValue())
-                .sum();
-        assertThat(account.credits()).isEqualTo(earned - spent);
+        var balance = world.find(kontor.subscriptions.$.SubscriptionAccount, "subscription:" + id)
+                .map(SubscriptionAccount::balance)
+                .orElse(BigDecimal.ZERO);
+        var fees = world.list(kontor.subscriptions.$.SubscriptionPeriod).stream()
+                .filter(period -> period.account().equals(id))
+                .map(period -> period.fee().amount())
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        var billed = invoices.stream()
+                .filter(invoice -> !invoice.id().contains("api"))
+                .map(Invoice::amount)
+                .reduce(balance, BigDecimal::add);
+        assertThat(fees.subtract(billed))
+                .as("the credits that %s has spent", id)
+                .isEqualByComparingTo(BigDecimal.valueOf(earned - Objects.requireNonNull(account.credits())));
     }
 
     private static List<Invoice> invoicesOf(Rehearsed world, String account) {

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Alert;
 import kontor.examples.vocabulary.Inventory.Reserved;
@@ -91,7 +90,7 @@ public final class EcommerceBusiness implements Business {
             }
         });
 
-        // Only the supplier's fields: a description that enhance wrote stays
+        // Only the supplier's fields: the shop's own stock stays, and so does a description that enhance wrote
         final Rule offered = on($.Product.offered, offer -> {
             var product = Product.of(offer);
             var known = db.find($.Product, product.id());
@@ -104,7 +103,6 @@ public final class EcommerceBusiness implements Business {
                     product.id(),
                     $.Product.name.to(product.name()),
                     $.Product.price.to(product.price()),
-                    $.Product.inventory.to(product.inventory()),
                     $.Product.supplier.to(offer.supplier()));
             if (product.hasDescription() && !known.get().hasDescription()) {
                 db.update($.Product, product.id(), $.Product.description.to(requireNonNull(product.description())));
@@ -135,15 +133,7 @@ public final class EcommerceBusiness implements Business {
                     || db.find($.CheckoutLink, cart.id()).isPresent()) {
                 throw refuse("the id " + cart.id() + " belongs to another payment; give the cart an id of its own");
             }
-            var order = db.create($.Order, Order.of(cart));
-
-            Payments.charge(order, request -> request).ifPresent(link -> {
-                if (Payments.isFirstDecline(order, link)) {
-                    Payments.decline(order, db.get($.Payment, order.id()));
-                } else {
-                    Payments.askToPay(order, link);
-                }
-            });
+            send($.Order.pay, new Order.Pay(db.create($.Order, Order.of(cart)).id(), null));
         });
 
         // From the customer's browser, which chooses neither the prices nor the id of the order and its payment
@@ -154,8 +144,9 @@ public final class EcommerceBusiness implements Business {
                     }
                     var order = db.create($.Order, Order.of(newId(), CustomerCarts.priced(wish)));
 
-                    Payments.charge(order, request -> request.returningTo(PAGE))
-                            .ifPresent(link -> Payments.askToPay(order, link));
+                    send($.Order.pay, new Order.Pay(order.id(), PAGE));
+                    // The answer has the link, if the customer needs one
+                    next($.Order.updated, about(order.id()), seconds(20), unless($.Payment.pending, about(order.id())));
                     return orderOf(order.id());
                 })
                 .inOrder();
@@ -231,7 +222,7 @@ public final class EcommerceBusiness implements Business {
                             $.Order.refundable.to(order.total()));
 
                     // Notify customer
-                    send($.Email.send, Mail.to(order.customer().email(), "order-shipped", shipped, shipment));
+                    send(Mail.to(order.customer().email(), "order-shipped", shipped, shipment));
                 })
                 .inOrder();
 
@@ -253,11 +244,9 @@ public final class EcommerceBusiness implements Business {
                     db.update($.Return, back.id(), $.Return.label.to(label.trackingNumber()));
 
                     // Send return instructions
-                    send(
-                            $.Email.send,
-                            Mail.to(order.customer().email(), "return-label", order)
-                                    .with("returnRequest", back)
-                                    .with("label", label));
+                    send(Mail.to(order.customer().email(), "return-label", order)
+                            .with("returnRequest", back)
+                            .with("label", label));
 
                     // Process refund when return received
                     next($.Return.received, $.Return.id.is(back.id()));
@@ -273,23 +262,31 @@ public final class EcommerceBusiness implements Business {
         });
     }
 
-    // Orders that wait for their money; links without an Order belong to other businesses
+    // Orders that wait for their money
     static final class Payments {
         static final Set<String> NEEDS_CUSTOMER =
                 Set.of("no_payment_method", "authentication_required", "expired_card");
 
-        final Rule unpaid = on($.CheckoutLink.closed, link -> {
-                    var reason = switch (link.status()) {
-                        case EXPIRED -> "the payment did not reach us in time";
-                        case FAILED ->
-                            link.intent() == null
-                                    ? "we could not take the payment"
-                                    : "your bank could not make the payment";
-                        default -> "we have withdrawn our request for payment";
-                    };
-                    db.find($.Order, link.id()).ifPresent(order -> cancel(order, PENDING, reason));
-                })
-                .when(link -> link.purpose() == CheckoutLink.Purpose.ORDER && !link.isPaid());
+        // Charge the saved method, or else ask the customer
+        final Rule pay = on($.Order.pay, wanted -> {
+            var order = orderOf(wanted.id());
+            var request = Request.forOrder(order.id(), order.customer().id(), order.total())
+                    .tryingSavedMethod(PRESENT);
+            request = order.total().signum() == 0 ? request : request.savingMethod();
+            request = wanted.returnUrl() == null ? request : request.returningTo(wanted.returnUrl());
+            var cancelled =
+                    unless($.Order.status.becomes(CANCELLED), about(order.id())).or($.Order.deleted, about(order.id()));
+            if (order.status() == PENDING) {
+                undo(() -> cancel(order, PENDING, "we could not take the payment"));
+                var payment = request.collect(cancelled, link -> ask(order, link, wanted.returnUrl() != null));
+                switch (payment.status()) {
+                    case EXPIRED -> cancel(order, PENDING, "the payment did not reach us in time");
+                    case FAILED -> cancel(order, PENDING, "your bank could not make the payment");
+                    case CANCELLED -> cancel(order, PENDING, "we have withdrawn our request for payment");
+                    default -> {}
+                }
+            }
+        });
 
         // A debit takes days, in which the customer has nothing to do
         final Rule debited = on($.Payment.pending, payment -> {
@@ -298,56 +295,34 @@ public final class EcommerceBusiness implements Business {
                 })
                 .when(payment -> payment.order() != null);
 
-        // Also when staff edit the order
+        // Staff may have taken the money in another way
         final Rule withdraw = on($.Order.status.changes(), order -> {
-                    closeLink(order);
-                    if (order.paymentUrl() != null) {
-                        db.update($.Order, order.id(), $.Order.paymentUrl.clear());
-                    }
+                    db.update($.Order, order.id(), $.Order.paymentUrl.clear());
+                    send($.CheckoutLink.cancel, new CheckoutLink.Cancel(order.id()));
                 })
-                .when(order ->
-                        order.status() == CANCELLED || (order.status() != PENDING && order.paymentUrl() != null));
+                .when(order -> order.status() != PENDING && order.paymentUrl() != null);
 
-        final Rule deleted = on($.Order.deleted, order -> closeLink(order));
+        final Upgrade upgrade = new Upgrade();
 
-        // A debit cannot be stopped, and may arrive for a cancelled order
-        final Rule giveBack = on($.Payment.unexpected, money -> {
-            db.find($.Order, money.link()).ifPresent(_ -> send($.Refund.process, money.refund()));
-        });
-
-        // Charges the saved method, and returns the link if the customer has to act
-        static Optional<CheckoutLink> charge(Order order, UnaryOperator<Request> options) {
-            var request = Request.forOrder(order.id(), order.customer().id(), order.total())
-                    .tryingSavedMethod(PRESENT);
-            var isFree = order.total().signum() == 0;
-            return Optional.of(send($.CheckoutLink.request, options.apply(isFree ? request : request.savingMethod())))
-                    .filter(CheckoutLink::isOpen);
-        }
-
-        static void askToPay(Order order, CheckoutLink link) {
-            db.tryUpdate(
-                            $.Order,
-                            order.id(),
-                            where($.Order.status.is(PENDING)),
-                            $.Order.paymentUrl.to(requireNonNull(link.url())))
-                    .ifPresentOrElse(
-                            waiting ->
-                                    send($.Email.send, Mail.to(order.customer().email(), "order-payment", waiting)),
-                            () -> closeLink(order));
-        }
-
-        static void closeLink(Order order) {
-            db.find($.CheckoutLink, order.id())
-                    .filter(link -> !link.status().isClosed())
-                    .ifPresent(link -> send($.CheckoutLink.cancel, new CheckoutLink.Cancel(link.id())));
-        }
-
-        // Whoever has lost an order before gets the link instead, or a bad card would shut them out
-        static boolean isFirstDecline(Order order, CheckoutLink link) {
+        // A first decline cancels the order. Whoever has lost one before gets the link, or a bad card would shut them
+        // out
+        static void ask(Order order, CheckoutLink link, boolean isPresent) {
             var lost = where($.Order.buyer.is(order.customer().id()), $.Order.status.is(CANCELLED));
-            return link.intent() != null
+            if (!isPresent
+                    && link.intent() != null
                     && !NEEDS_CUSTOMER.contains(requireNonNullElse(link.declineCode(), ""))
-                    && db.count($.Order, lost) == 0;
+                    && db.count($.Order, lost) == 0) {
+                decline(order, db.get($.Payment, order.id()));
+            } else {
+                db.tryUpdate(
+                                $.Order,
+                                order.id(),
+                                where($.Order.status.is(PENDING)),
+                                $.Order.paymentUrl.to(requireNonNull(link.url())))
+                        .ifPresentOrElse(
+                                waiting -> send(Mail.to(order.customer().email(), "order-payment", waiting)),
+                                () -> send($.CheckoutLink.cancel, new CheckoutLink.Cancel(order.id())));
+            }
         }
 
         // The bank's words are for the customer; without an intent, the error is Kontor's
@@ -438,7 +413,7 @@ public final class EcommerceBusiness implements Business {
 
         final Rule alert = on($.Alert.send, alert -> {
             for (var recipient : alert.recipients()) {
-                send($.Email.send, Mail.to(recipient, alert.type()).with("products", alert.products()));
+                send(Mail.to(recipient, alert.type()).with("products", alert.products()));
             }
         });
 
@@ -456,9 +431,7 @@ public final class EcommerceBusiness implements Business {
                                 $.PurchaseOrder,
                                 new PurchaseOrder(newId(), supplier, items, PurchaseOrder.Status.PENDING));
 
-                        send(
-                                $.Email.send,
-                                Mail.to(supplier.email(), "purchase-order").with("po", po));
+                        send(Mail.to(supplier.email(), "purchase-order").with("po", po));
                     }
                 })
                 .when(product -> product.supplier() != null && product.status() != RETIRED);
@@ -474,11 +447,10 @@ public final class EcommerceBusiness implements Business {
         }
     }
 
-    private static void cancel(Order order, Order.Status expected, String reason) {
+    static void cancel(Order order, Order.Status expected, String reason) {
         var unchanged = where($.Order.status.is(expected));
         db.tryUpdate($.Order, order.id(), unchanged, $.Order.status.to(CANCELLED), $.Order.reason.to(reason))
-                .ifPresent(cancelled ->
-                        send($.Email.send, Mail.to(order.customer().email(), "order-cancelled", cancelled)));
+                .ifPresent(cancelled -> send(Mail.to(order.customer().email(), "order-cancelled", cancelled)));
     }
 
     private static Optional<String> shortage(Map<String, Integer> items) {

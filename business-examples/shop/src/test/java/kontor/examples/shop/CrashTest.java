@@ -92,7 +92,7 @@ class CrashTest {
                 .then(world -> {
                     var one = world.entity($.Product, "sku-1");
                     assertThat(one.description()).isEqualTo(written.description());
-                    assertThat(one.inventory()).isEqualTo(40);
+                    assertThat(one.inventory()).as("the shop's own stock").isEqualTo(written.inventory());
                     assertThat(one.price()).hasToString("19.00");
                     assertThat(world.entity($.Product, "sku-2").description()).isEqualTo(written.description());
                 });

@@ -26,6 +26,7 @@ import kontor.connectors.Templates;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Cart;
 import kontor.examples.vocabulary.Contact;
+import kontor.examples.vocabulary.Inventory;
 import kontor.examples.vocabulary.Return;
 import kontor.sdk.api.ShippoApi.ReturnLabel;
 import kontor.sdk.api.ShippoApi.Shipment;
@@ -61,6 +62,9 @@ class ThreeWeeksTest {
                         "createReturnLabel",
                         (_, n) -> new ReturnLabel("l", "BACK-" + n, "https://label/" + n));
         sales(shop);
+        shop.until(time("2026-11-03T09:00:00Z"))
+                .when($.Inventory.release, new Inventory.Release("sku-1", 100, "delivery"))
+                .when($.Inventory.release, new Inventory.Release("sku-2", 100, "delivery"));
         returns(shop);
 
         shop.then(world -> {

@@ -122,9 +122,18 @@ public record Account(
     @Verb("limitReached")
     public record LimitReached(@Subject String account, String feature, long usage, long limit) {}
 
-    /** Mails an account's owner a link on which to save or replace the payment method. */
+    /** Mails an account's owner the link on which they manage their plan and their payment method. */
     @Verb(value = "changeCard", action = true)
     public record ChangeCard(@Subject String account) {}
+
+    /**
+     * An account uses a feature. Refused if its plan lacks the feature, or its limit is reached.
+     *
+     * @param account the account
+     * @param feature such as {@code basic-analytics}
+     */
+    @Verb(value = "use", action = true)
+    public record Use(@Subject String account, String feature) {}
 
     /** Matches an account that a cancellation ends: it names the latest or the only subscription, which was not taken again since. */
     public static Where<Account> endsWith(Subscription.Terms terms, Instant cancelled) {

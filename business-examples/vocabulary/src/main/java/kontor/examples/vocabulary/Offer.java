@@ -30,4 +30,9 @@ public record Offer(
         }
         return Integer.parseInt(duration.substring(0, duration.indexOf(' ')));
     }
+
+    /** Returns its discount in percent. */
+    public BigDecimal percent() {
+        return discount.min(BigDecimal.ONE).movePointRight(2);
+    }
 }

@@ -158,6 +158,15 @@ public record Order(
     public record Cancel(@Subject String id) {}
 
     /**
+     * Collects the money for a pending order.
+     *
+     * @param id the order
+     * @param returnUrl the page of a customer who has ordered in their browser
+     */
+    @Verb(value = "pay", action = true)
+    public record Pay(@Subject String id, @Nullable String returnUrl) {}
+
+    /**
      * Ships a paid order.
      *
      * @param id the order

@@ -1,9 +1,16 @@
 package kontor.examples.vocabulary;
 
+import java.util.Locale;
+
 /** The pricing plan of an account. */
 public enum Plan {
     FREE,
     STARTER,
     PRO,
-    ENTERPRISE
+    ENTERPRISE;
+
+    /** Returns the name under which the examples' subscriptions know it. */
+    public String key() {
+        return name().toLowerCase(Locale.ROOT);
+    }
 }

@@ -64,9 +64,7 @@ class WorkshopPageTest {
             Caller.await(() -> bytesIn("backup") > PHOTO_BYTES);
             long onDisk = bytesIn("data/files");
 
-            Assertions.assertThat(
-                            staff.post("/db/Repair/" + repair + "/forget", "{}").status())
-                    .isEqualTo(204);
+            confirmErasure(window.page(), staff, repair);
 
             Assertions.assertThat(staff.get(photo).status()).isIn(404, 410);
             Assertions.assertThat(onDisk).isGreaterThanOrEqualTo(PHOTO_BYTES);
@@ -116,6 +114,21 @@ class WorkshopPageTest {
         Caller.await(() -> "yes".equals(staff.get("/db/Repair/" + repair).at("/state/answer")));
         Assertions.assertThat(staff.get("/db/Repair/" + repair + "/history").text())
                 .doesNotContain("link:ada");
+    }
+
+    private static void confirmErasure(Page page, Caller staff, String repair) {
+        staff.post("/events", """
+                {"type":"Repair.erase","data":{"repair":"%s"}}""".formatted(repair));
+        var newest = "/db/Delivery?sort=-createdAt";
+        Caller.await(() -> staff.get(newest).text().contains("Shall we erase"));
+        page.navigate(staff.get(newest).at("/items/0/state/body").replaceFirst("(?s).*(http\\S+).*", "$1"));
+        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("erase"))
+                .click();
+        Caller.await(() ->
+                staff.get("/runs?rule=Workshop.erase&state=completed").text().contains("Workshop.erase"));
+        Assertions.assertThat(staff.get("/db/Repair/" + repair).text()
+                        + staff.get(newest).text())
+                .doesNotContain("ada@example.com");
     }
 
     // Files come and go meanwhile, which Files.walk does not bear.
