@@ -60,7 +60,17 @@ public record Route(String method, String pattern, Doc doc, Handler handler, Req
 
     /** First path segments that accept any query: probes and browsers add one, and a business's API has its own. */
     private static final Set<String> ANY_QUERY = Set.of(
-            "", "api", "console", "decide", "health", "metrics", "openapi.json", "pay", "unsubscribe", "webhooks");
+            "",
+            "api",
+            "console",
+            "decide",
+            "health",
+            "metrics",
+            "openapi.json",
+            "pages",
+            "pay",
+            "unsubscribe",
+            "webhooks");
 
     /** Refuses a query parameter that this route does not declare. */
     public void checkQuery(Call call) {

@@ -80,6 +80,7 @@ public final class RequestGuard {
                 area.equals("files") && route != null && !route.access().needsCredential();
         if (area.equals("webhooks")
                 || area.equals(TaskSignatures.AREA)
+                || area.equals("pages")
                 || area.equals("pay")
                 || area.equals("unsubscribe")
                 || isFileLink) {
