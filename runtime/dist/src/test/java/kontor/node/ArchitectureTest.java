@@ -59,7 +59,8 @@ class ArchitectureTest {
             Map.entry("kontor.templates", List.of("kontor.kernel", "kontor.sdk")),
             Map.entry("kontor.connectors", List.of("kontor.templates", "kontor.files", "kontor.kernel", "kontor.sdk")),
             Map.entry("kontor.testkit", List.of("kontor.templates", "kontor.virtual", "kontor.kernel", "kontor.sdk")),
-            Map.entry("kontor.examples", List.of("kontor.sdk")),
+            Map.entry("kontor.subscriptions", List.of("kontor.sdk")),
+            Map.entry("kontor.examples", List.of("kontor.subscriptions", "kontor.sdk")),
             Map.entry("kontor.node", List.of("kontor")));
 
     /** The harmless parts of java.io and java.net: values, exceptions and in-memory classes; and the type of a connection. */

@@ -38,6 +38,18 @@ class NewProjectIT {
     }
 
     @Test
+    void aSubscriptionBusinessBuildsWithItsLibrary() throws IOException {
+        var root = folder.resolve("club");
+        Template.write(root, null, BuildTool.MAVEN, Template.Language.JAVA, Template.Sample.SUBSCRIPTIONS);
+        var project = ProjectReader.read(root);
+        try (var compiler = new SourceCompiler(project)) {
+            assertThat(compiler.compile(Files.createDirectories(folder.resolve("classes"))))
+                    .isEmpty();
+        }
+        assertThat(project.libraries()).anyMatch(jar -> jar.toString().contains("kontor-subscriptions"));
+    }
+
+    @Test
     void anEmptyFolderIsTakenAndWhatGitKeepsThereStays() throws IOException {
         Files.createDirectories(folder.resolve(".git"));
         Template.write(folder, "com.example.bikes");

@@ -67,7 +67,7 @@ final class Compiled {
      */
     private static void nameVocabularies(Snippets snippets, Path indexes) throws IOException {
         Files.createDirectories(indexes.getParent());
-        var more = "kontor.sdk.builtin.VocabularyIndex\n"
+        var more = "kontor.sdk.builtin.VocabularyIndex\nkontor.subscriptions.VocabularyIndex\n"
                 + (Files.exists(indexes) ? "" : snippets.vocabulary() + ".VocabularyIndex\n");
         Files.writeString(indexes, "\n" + more, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
