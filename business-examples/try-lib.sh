@@ -94,6 +94,9 @@ link_to() {
     get /db/Delivery "${mails[@]}" | grep -Eo "/$2/[A-Za-z0-9_/-]+" | sed -n 1p
 }
 
+# first_id ANSWER: the first id in an answer.
+first_id() { grep -Eo '"id" *: *"[^"]+"' <<<"$1" | head -n 1 | cut -d'"' -f4; }
+
 # until_posted CHANNEL TEXT: waits for a note to this channel that contains this text.
 until_posted() {
     until_has "a note to the channel $1: $2" /db/Delivery "\"to\" *: *\"$1\"" -- \

@@ -13,9 +13,6 @@ json=(-H 'Content-Type: application/json')
 
 subscribe() { expect 201 POST /db/Person "${json[@]}" -d "{\"id\":\"$1-$tag\",\"email\":\"$1-$tag@example.com\",\"subscription\":\"$2\"}" >/dev/null; }
 
-# first_id TEXT: the first id in an answer.
-first_id() { grep -Eo '"id" *: *"[^"]+"' <<<"$1" | head -n 1 | cut -d'"' -f4; }
-
 # count WHAT NUMBER NOUN WHERE: waits until that many rows match.
 count() { until_has "$1" "/db/$3/count" "\"count\" *: *$2\\b" -- -G --data-urlencode "where=$4"; }
 
@@ -69,7 +66,7 @@ asks free
 expect 200 POST "$(link_to "$eve" decide)" -d outcome=yes >/dev/null
 until_has "she gets the free edition" "/db/Person/$eve" '"subscription" *: *"free"'
 asks paid
-link=$(link_to "$eve" pay) || exit 1
-say "her first month begins when she saves a card at $url$link"
+link=$(link_to "$eve" pages) || exit 1
+say "she chooses the paid edition, and saves a card, at $url$link"
 
 all_as_expected

@@ -45,18 +45,19 @@ until_has "the conversion is noted" /db/Event '"type" *: *"conversion"' -- \
     -G --data-urlencode "where={\"account\":\"$email\"}"
 post "{\"type\":\"Account.changeCard\",\"data\":{\"account\":\"$email\"}}" >/dev/null
 until_mailed "$email" payment-method
+link=$(link_to "$email" pages) || exit 1
+say "she can change her plan or card, and cancel, at $url$link"
 
 step "5. Ada calls the API"
 post "{\"type\":\"API.called\",\"data\":{\"account\":\"$email\",\"endpoint\":\"/v1/report\"}}" >/dev/null
-until_has "the call is counted, for the invoice of this month" /db/UsageRecord/count '"count" *: *1\b' -- \
+until_has "the call is counted, for her next invoice" /db/UsageRecord/count '"count" *: *1\b' -- \
     -G --data-urlencode "where={\"account\":\"$email\"}"
 
-step "6. The month is billed and paid (we do not wait for the 1st)"
-year=$(date -u +%Y) month=$((10#$(date -u +%m)))
-[ "$month" -gt 1 ] && month=$((month - 1)) || { month=12 year=$((year - 1)); }
-invoice=$account:$year-$(printf %02d "$month")
-expect 202 POST /schedules/AcmeAnalytics.Billing.generateInvoices/run >/dev/null
-until_has "the invoice of ${invoice##*:} is paid" "/db/Invoice/$invoice" '"status" *: *"paid"' '"amount" *: *99'
+step "6. Her first month has been billed and paid in advance"
+invoices=(-G --data-urlencode "where={\"account\":\"$email\"}")
+until_has "her invoice is paid" /db/Invoice '"status" *: *"paid"' '"amount" *: *99' -- "${invoices[@]}"
+answer=$(get /db/Invoice "${invoices[@]}") || exit 1
+invoice=$(first_id "$answer")
 until_has "its payment has gone through the provider; without a key for Stripe that is the sandbox" "/db/Payment/$invoice" \
     '"status" *: *"succeeded"' '"intent" *: *"pi_'
 

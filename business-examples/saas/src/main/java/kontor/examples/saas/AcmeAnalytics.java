@@ -112,13 +112,14 @@ public final class AcmeAnalytics implements Business {
 
         // Convert to paid
         final Rule conversion = on($.Subscription.created, subscription -> {
-            var before = db.get($.Account, subscription.account());
-            Upgrade.beforeSubscribing(before);
+            Upgrade.beforeSubscribing(db.get($.Account, subscription.account()));
             if (subscription.plan() == FREE) {
-                subscriptions.cancel(before.id(), NOW);
+                subscriptions.cancel(subscription.account(), NOW);
             } else if (!subscription.id().startsWith(FROM_PAGE)) {
-                subscriptions.subscribe(before.id(), subscription.plan().key());
+                subscriptions.subscribe(
+                        subscription.account(), subscription.plan().key());
             }
+            var before = db.get($.Account, subscription.account());
             var account = db.update(
                     $.Account,
                     before.id(),
