@@ -152,6 +152,7 @@ public final class AcmeAnalytics implements Business {
             // Downgrade account after grace period, unless the customer has returned
             var cancelled = now();
             sleep(GRACE);
+            Upgrade.beforeClosing(subscription, cancelled);
             db.tryUpdate(
                     $.Account,
                     subscription.account(),
@@ -163,7 +164,7 @@ public final class AcmeAnalytics implements Business {
         // What customers do on their page, and what becomes of their payments
         final Rule selfService = subscriptions
                 .onAny(event -> {
-                    switch (event.kind()) {
+                    switch (Upgrade.isReturn(event) ? Kind.STARTED : event.kind()) {
                         case STARTED, CHANGED -> report(event, $.Subscription.created);
                         case ENDED -> report(event, $.Subscription.cancelled);
                         case SUSPENDED -> move(event.account(), ACTIVE, SUSPENDED);

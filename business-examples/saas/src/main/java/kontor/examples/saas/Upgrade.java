@@ -11,6 +11,7 @@ import static kontor.examples.vocabulary.Plan.PRO;
 import static kontor.examples.vocabulary.Plan.STARTER;
 import static kontor.sdk.Do.*;
 import static kontor.subscriptions.Plan.plan;
+import static kontor.subscriptions.When.AT_PERIOD_END;
 
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -27,6 +28,7 @@ import kontor.examples.vocabulary.Account;
 import kontor.examples.vocabulary.Offer;
 import kontor.examples.vocabulary.Plan;
 import kontor.examples.vocabulary.Rebate;
+import kontor.examples.vocabulary.Subscription;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Invoice.Item;
 import kontor.sdk.builtin.Payment.Charge;
@@ -73,7 +75,7 @@ final class Upgrade {
         }
     }
 
-    /** The same for an account that may subscribe now. If it has left in this month, that month is billed as before, and counts as paid. */
+    /** The same for an account that may subscribe now. If it has left in this month, that month is billed as before, and counts as paid. Nothing is renewed unless it returns. */
     static void beforeSubscribing(Account account) {
         takeOver(account);
         var left = account.cancelled();
@@ -88,8 +90,28 @@ final class Upgrade {
                         Choice.of(account.endedPlan().key()),
                         startOf(thisMonth()),
                         startOf(thisMonth().plusMonths(1)));
+                subscriptions.cancel(account.id(), AT_PERIOD_END);
             }
         }
+    }
+
+    /** Returns whether a customer whose account is closed has resumed such a paid month on their page. */
+    static boolean isReturn(SubscriptionAccount.Changed event) {
+        return event.kind() == SubscriptionAccount.Kind.UNSCHEDULED
+                && db.get($.Account, event.account()).status() == CANCELLED;
+    }
+
+    /** Notes the plan of a subscriber who leaves before the library has taken over, so that the last month is billed as before. */
+    static void beforeClosing(Subscription.Terms ending, Instant cancelled) {
+        db.find($.Account, ending.account())
+                .filter(account -> isSubscriber(account)
+                        && subscriptions.get(account.id()).status() == SubscriptionAccount.Status.NONE)
+                .ifPresent(account -> db.tryUpdate(
+                        $.Account,
+                        account.id(),
+                        Account.endsWith(ending, cancelled),
+                        $.Account.endedPlan.to(boughtPlan(account)),
+                        $.Account.cancelled.to(cancelled)));
     }
 
     private static void grantOffers(Account account) {
