@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The examples of 1a1876a serve their customers from 2 March until 16 April. Then those of this build take over their data and their open runs, and go on
- * until 25 June. All six share one node, whose runtime is that of this build throughout.
+ * until 25 June, with a new version of the subscriptions library from 11 May. All six share one node, whose runtime is that of this build throughout.
  */
 @Tag("slow")
 class ExamplesUpgradeTest {
@@ -36,6 +36,7 @@ class ExamplesUpgradeTest {
 
     private static Examples examples;
     private static ChangeReport report;
+    private static ChangeReport libraryReport;
 
     @BeforeAll
     static void upgradeInMidMonth(@TempDir Path folder) throws IOException {
@@ -45,6 +46,7 @@ class ExamplesUpgradeTest {
         until("04-16");
         report = examples.upgradeTo(Examples.built());
         afterTheUpgrade();
+        libraryReport = examples.upgradeTo(NextLibrary.in(Examples.built(), folder));
         until("06-25");
     }
 
@@ -138,6 +140,18 @@ class ExamplesUpgradeTest {
                         "AcmeAnalytics.Lifecycle.trialOver",
                         "ContentMarketplace.Buyers.purchase",
                         "Dunning.retry");
+    }
+
+    @Test
+    void subscriptionsRenewUnderBothVersionsOfTheLibrary() {
+        assertThat(libraryReport.isSafe(List.of()))
+                .as("%s", libraryReport.lines())
+                .isTrue();
+        assertThat(examples.runs().stream()
+                        .filter(run -> run.rule().equals("AcmeAnalytics.subscriptions.renew"))
+                        .map(run -> run.fingerprint())
+                        .distinct())
+                .hasSize(2);
     }
 
     @Test
