@@ -22,6 +22,12 @@
       <groupId>kontor</groupId>
       <artifactId>kontor-sdk</artifactId>
     </dependency>
+    <!-- The harness gives it only to the nodes that need it. -->
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-subscriptions</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- The processor itself; named here so that it is built first. -->
     <dependency>
       <groupId>kontor</groupId>

@@ -151,6 +151,14 @@ class BenchIT {
     }
 
     @Test
+    void renewalsBillsAndChargesEachSubscriberOnce(@TempDir Path folder) {
+        var command = Command.run("renewals", "--size=20", JVM, "--data=" + folder);
+
+        assertThat(command.exitCode()).as(command.err()).isZero();
+        assertThat(command.out()).contains("20 of 20 subscriptions renewed", "20 charges, 20 payments");
+    }
+
+    @Test
     void restoreVerifiesAllRowsOfBothBackups(@TempDir Path folder) {
         var command = Command.run("restore", "--size=100", JVM, "--data=" + folder);
 

@@ -1,5 +1,6 @@
 package kontor.bench.words;
 
+import java.time.Instant;
 import kontor.sdk.Noun;
 import kontor.sdk.Verb;
 
@@ -31,4 +32,13 @@ public record Member(String id, String email, String plan) {
      */
     @Verb(value = "mail", action = true)
     public record Mail(String id, String to, String template) {}
+
+    /**
+     * Continues a monthly subscription that another system has billed.
+     *
+     * @param id the account
+     * @param until when it renews
+     */
+    @Verb("takeOver")
+    public record TakeOver(String id, Instant until) {}
 }

@@ -21,6 +21,11 @@ public record Sources(Path root, String version) {
         return built("runtime/bench/target/kontor-bench-" + version + ".jar");
     }
 
+    /** The jar of the subscriptions library. */
+    public Path subscriptionsJar() {
+        return built("runtime/subscriptions/target/kontor-subscriptions-" + version + ".jar");
+    }
+
     /** The jar of an example business, or of their vocabulary. */
     public Path example(String name) {
         return built("business-examples/" + name + "/target/kontor-examples-" + name + "-" + version + ".jar");

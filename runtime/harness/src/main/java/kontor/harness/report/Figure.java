@@ -33,6 +33,7 @@ public enum Figure {
     STORED("storedKilobytes", "stored KB"),
     SIZE("storeMegabytes", "store MB"),
     HEAP("heapMegabytes", "heap MB"),
+    PEAK_HEAP("peakHeapMegabytes", "peak heap MB"),
     RESIDENT("residentMegabytes", "resident MB"),
     GENERATOR("generatorCpuMicros", "generator µs");
 

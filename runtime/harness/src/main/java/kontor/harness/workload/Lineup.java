@@ -41,8 +41,7 @@ final class Lineup implements AutoCloseable {
 
     /** The same with variables in its environment. */
     Kontor kontorIn(Build build, Path folder, Map<String, String> environment) {
-        var node = new Node(build, List.of(session.sources.benchJar()), Folders.create(folder), environment);
-        return add(Kontor.of(build, List.of(node), null));
+        return node(build, List.of(session.sources.benchJar()), folder, environment);
     }
 
     /** Starts a node on an empty store that is backed up in a folder. */
@@ -57,7 +56,11 @@ final class Lineup implements AutoCloseable {
     }
 
     Kontor node(Build build, List<Path> businesses, Path folder) {
-        return add(Kontor.of(build, List.of(new Node(build, businesses, Folders.create(folder), Map.of())), null));
+        return node(build, businesses, folder, Map.of());
+    }
+
+    Kontor node(Build build, List<Path> businesses, Path folder, Map<String, String> environment) {
+        return add(Kontor.of(build, List.of(new Node(build, businesses, Folders.create(folder), environment)), null));
     }
 
     Kontor cluster(StoreServer server, Build build, int nodes, List<Path> businesses) {

@@ -131,15 +131,16 @@ public final class Options {
             paramLabel = "N",
             converter = Count.class,
             description =
-                    "The number of rows, or of sleeping or waiting runs. The default is 1m, but 500k for wake,"
-                            + " 100k for import, search, growth and backlog, and 10k for gate. For live it is the number of readers, 2k.")
+                    "The number of rows or subscribers, or of sleeping or waiting runs. The default is 1m, but 500k for wake,"
+                            + " 100k for import, search, growth, backlog and renewals, and 10k for gate. For live it is the number of readers, 2k.")
     @Nullable
     Long size;
 
     @Option(
             names = "--due",
             paramLabel = "S",
-            description = "The seconds from the start of loading until the sleeping runs wake; estimated by default.")
+            description =
+                    "The seconds from the start of loading until the sleeping runs wake or the subscriptions renew; estimated by default.")
     @Nullable
     Double due;
 

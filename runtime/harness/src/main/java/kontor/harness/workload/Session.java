@@ -1,12 +1,17 @@
 package kontor.harness.workload;
 
 import com.sun.management.OperatingSystemMXBean;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import kontor.harness.contender.Build;
 import kontor.harness.contender.Postgres;
@@ -102,6 +107,18 @@ public final class Session implements AutoCloseable {
                         .findFirst()
                         .orElseThrow(() -> BenchException.missing(folder + " has no jar"))
                 : sources.example(name);
+    }
+
+    /** A jar that makes a node load a business which the benchmarks' jar contains and does not list. */
+    Path jarThatLists(String business) {
+        var jar = scratch.folder("listing").resolve(business + ".jar");
+        try (var out = new JarOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new JarEntry("META-INF/services/kontor.sdk.Business"));
+            out.write(("kontor.bench." + business + "\n").getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return jar;
     }
 
     private Build build(String name, Path origin, List<String> jvm) {

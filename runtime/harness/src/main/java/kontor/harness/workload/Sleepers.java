@@ -18,8 +18,6 @@ record Sleepers(Session session, Kontor kontor) {
     private static final int SIZE_PER_TRIAL = 20;
     private static final double FILL_MARGIN = 1.2;
     private static final double RESTART_SECONDS_A_SLEEPER = 60e-6;
-    private static final Duration LEAD = Duration.ofSeconds(2);
-    private static final Duration COUNTDOWN = Duration.ofSeconds(30);
 
     static void run(Session session, Table table) {
         for (int round = 0; round < session.options.rounds(1); round++) {
@@ -84,10 +82,10 @@ record Sleepers(Session session, Kontor kontor) {
             session.report.progress("the sleepers were due before the restart had ended; --due leaves more time");
         }
         // Before the flood, which would hold up the reading of the counters.
-        countDown(due.minus(LEAD));
+        Wait.forMoment(session.report, "the sleepers wake", due.minus(Wait.LEAD));
         var meter = new Meter(session, kontor);
         long early = fired.getAsLong();
-        countDown(due);
+        Wait.forMoment(session.report, "the sleepers wake", due);
         long began = System.nanoTime();
         Wait.forCount(session.report, kontor.name() + " wakes sleepers", fired, count);
         double seconds = Time.secondsSince(began);
@@ -95,17 +93,6 @@ record Sleepers(Session session, Kontor kontor) {
                 "waking",
                 kontor.name(),
                 meter.rateAndCosts(count - early, seconds).with(Meter.memory(kontor)));
-    }
-
-    private void countDown(Instant moment) {
-        while (Instant.now().isBefore(moment)) {
-            var left = Duration.between(Instant.now(), moment);
-            if (left.compareTo(LEAD) > 0) {
-                session.report.progress(
-                        "the sleepers wake in " + left.plus(LEAD).toSeconds() + " s");
-            }
-            Time.pause(left.compareTo(COUNTDOWN) < 0 ? left : COUNTDOWN);
-        }
     }
 
     private void check(long count, Instant due) {

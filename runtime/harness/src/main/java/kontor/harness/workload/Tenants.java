@@ -1,15 +1,9 @@
 package kontor.harness.workload;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 import java.util.stream.LongStream;
 import kontor.harness.contender.Kontor;
 import kontor.harness.load.Http;
@@ -27,14 +21,7 @@ final class Tenants {
 
     /** Returns the benchmarks' jar, and one that lists the business with the policy. */
     static List<Path> businesses(Session session) {
-        var jar = session.scratch.folder("policies").resolve("policies.jar");
-        try (var out = new JarOutputStream(Files.newOutputStream(jar))) {
-            out.putNextEntry(new JarEntry("META-INF/services/kontor.sdk.Business"));
-            out.write("kontor.bench.TenantBusiness\n".getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return List.of(session.sources.benchJar(), jar);
+        return List.of(session.sources.benchJar(), session.jarThatLists("TenantBusiness"));
     }
 
     static String meter(long number) {

@@ -1,5 +1,7 @@
 package kontor.harness.workload;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import kontor.harness.report.Report;
@@ -9,11 +11,26 @@ import kontor.harness.system.Time;
 
 /** Waits for work that takes long, and reports its progress. */
 final class Wait {
+    /** How long before a flood the counters are read, because it would hold that up. */
+    static final Duration LEAD = Duration.ofSeconds(2);
+
+    private static final Duration COUNTDOWN = Duration.ofSeconds(30);
     private static final double REPORT_SECONDS = 10;
     private static final double LEAST_PAUSE_SECONDS = 0.5;
     private static final double STALL_SECONDS = 300;
 
     private Wait() {}
+
+    /** Until a moment, with a countdown to {@link #LEAD} after it. */
+    static void forMoment(Report report, String what, Instant moment) {
+        while (Instant.now().isBefore(moment)) {
+            var left = Duration.between(Instant.now(), moment);
+            if (left.compareTo(LEAD) > 0) {
+                report.progress(what + " in " + left.plus(LEAD).toSeconds() + " s");
+            }
+            Time.pause(left.compareTo(COUNTDOWN) < 0 ? left : COUNTDOWN);
+        }
+    }
 
     /** Until a count has reached a total. */
     static void forCount(Report report, String what, LongSupplier count, long total) {

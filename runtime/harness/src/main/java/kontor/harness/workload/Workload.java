@@ -33,6 +33,7 @@ public enum Workload {
     GROWTH(Growth::run),
     AGED(Aged::run),
     BACKLOG(Backlog::run),
+    RENEWALS(Renewals::run),
     SOAK(Soak::run),
     JMH(Jmh::run);
 
