@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Currency;
 import java.util.List;
+import java.util.Locale;
 import kontor.sdk.StoredFile;
 import kontor.sdk.api.ShippoApi;
 import kontor.sdk.api.StripeApi;
@@ -16,6 +17,7 @@ import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Email;
 import kontor.sdk.builtin.Invoice;
+import kontor.sdk.builtin.InvoiceNumbering;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.PaymentDispute;
 import kontor.sdk.builtin.Refund;
@@ -57,7 +59,25 @@ final class AddedComponents {
         PaymentDispute.@Nullable Stage stage();
     }
 
-    private interface LinkRequest {
+    private interface InLanguage {
+        @JsonInclude(Include.NON_NULL)
+        @Nullable
+        Locale locale();
+    }
+
+    private interface LinkPage extends InLanguage {
+        @JsonInclude(Include.NON_NULL)
+        @Nullable
+        Boolean refundLateMoney();
+    }
+
+    private interface Formatted {
+        @JsonInclude(Include.NON_NULL)
+        @Nullable
+        String format();
+    }
+
+    private interface LinkRequest extends LinkPage {
         @JsonInclude(Include.NON_NULL)
         @Nullable
         Duration validFor();
@@ -133,6 +153,10 @@ final class AddedComponents {
 
         @JsonInclude(Include.NON_NULL)
         Invoice.@Nullable Details details();
+
+        @JsonInclude(Include.NON_NULL)
+        @Nullable
+        String numberFormat();
     }
 
     // Only in the request: a template needs every component of an invoice's items.
@@ -169,6 +193,10 @@ final class AddedComponents {
                 .addMixIn(PaymentDispute.class, Staged.class)
                 .addMixIn(CheckoutLink.Request.class, LinkRequest.class)
                 .addMixIn(CheckoutLink.Progress.class, LinkProgress.class)
+                .addMixIn(CheckoutLink.Page.class, LinkPage.class)
+                .addMixIn(Invoice.Details.class, InLanguage.class)
+                .addMixIn(Invoice.Issue.class, Formatted.class)
+                .addMixIn(InvoiceNumbering.class, Formatted.class)
                 .addMixIn(ShippoApi.Address.class, Address.class)
                 .addMixIn(ShippoApi.NewShipment.class, Shipment.class)
                 .addMixIn(ShippoApi.NewReturn.class, Return.class)
