@@ -38,6 +38,9 @@ final class ProjectReader {
     /** The group id of the libraries that a node already contains. */
     private static final String KONTOR = "kontor";
 
+    /** The library of that group which a business brings along, as it does any other. */
+    private static final String SUBSCRIPTIONS = "kontor-subscriptions";
+
     private final Context context;
     private final ModelResponse response;
     private final Path folder;
@@ -122,7 +125,8 @@ final class ProjectReader {
 
     private List<Artifact> runTime(ArtifactDescriptorResult project) throws RepositoryException {
         return resolve(project.getDependencies(), project, JavaScopes.RUNTIME).stream()
-                .filter(artifact -> !artifact.getGroupId().equals(KONTOR))
+                .filter(artifact -> !artifact.getGroupId().equals(KONTOR)
+                        || artifact.getArtifactId().equals(SUBSCRIPTIONS))
                 .toList();
     }
 
