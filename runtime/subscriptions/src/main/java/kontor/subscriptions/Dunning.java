@@ -31,6 +31,29 @@ record Dunning(Product product) {
                 .ifPresent(row -> send($.SubscriptionAccount.woken, new Woken(row.id(), null)));
     }
 
+    static boolean wasPaid(Invoice invoice) {
+        return db.find($.Payment, invoice.id())
+                .filter(payment -> payment.status() == Payment.Status.SUCCEEDED)
+                .isPresent();
+    }
+
+    // The worker notices by itself that a debt has been credited.
+    void creditedInFull(Invoice invoice) {
+        if (wasPaid(invoice) && product.find(invoice.account()).isPresent()) {
+            product.operate(invoice.account(), book -> book.givenBack(invoice.id(), invoice.amount()));
+        }
+    }
+
+    /** Repeats the refunds that came while the payment was with the bank. If it has taken only the rest, that closes their credit notes. */
+    static void paid(Payment payment) {
+        for (var note : db.list(
+                $.Invoice, where($.Invoice.corrects.is(payment.id()), $.Invoice.status.is(Invoice.Status.OPEN)))) {
+            if (db.find($.Refund, note.id()).isPresent()) {
+                InvoiceWriter.payBack(note);
+            }
+        }
+    }
+
     static boolean hasSavedMethod(CheckoutLink link) {
         return link.status() == CheckoutLink.Status.SAVED
                 || (link.isPaid() && link.page().saveMethod());

@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import kontor.sdk.builtin.Invoice;
@@ -17,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns the drafts of a subscription into invoices in the customer's language, and its refunds into credit notes. */
 record InvoiceWriter(Product product, SubscriptionAccount row) {
-    /** A cancellation pays back a part of one period, which a few changes of plan may have billed. */
-    private static final int INVOICES_TO_CREDIT = 20;
+    /** The credit of a year may stem from an invoice before twelve monthly ones, and their changes of plan. */
+    private static final int INVOICES_TO_CREDIT = 50;
 
     /** Returns the id of the invoice, which an earlier run may have created. */
     String create(Invoices.Draft draft) {
@@ -78,10 +79,10 @@ record InvoiceWriter(Product product, SubscriptionAccount row) {
         return texts;
     }
 
-    /** Credits the latest invoices with the unused part of a cancelled period. What they cannot take stays as a credit. */
+    /** Credits the latest invoices with the unused time of a cancelled subscription. What they cannot take stays as a credit. */
     void refund() {
         var left = product.book(row).invoices.refundable();
-        for (var invoice : product.invoices(row.account(), INVOICES_TO_CREDIT)) {
+        for (var invoice : latestFirst()) {
             if (invoice.status() == Invoice.Status.VOID) {
                 // Nobody has paid for the time that it has billed.
                 break;
@@ -89,6 +90,7 @@ record InvoiceWriter(Product product, SubscriptionAccount row) {
             var part = left.min(creditable(invoice));
             if (part.signum() > 0) {
                 var lines = List.of(Line.of(Line.Type.UNUSED, Objects.requireNonNullElse(row.plan(), ""), part));
+                product.write(row.id(), book -> book.invoices.crediting(invoice.id()));
                 var note = send(
                         $.Invoice.credit,
                         new Invoice.Credit(
@@ -96,15 +98,33 @@ record InvoiceWriter(Product product, SubscriptionAccount row) {
                                 items(lines, invoice.items().getFirst().taxRate())));
                 product.write(row.id(), book -> book.invoices.refunded(part));
                 if (note.status() == Invoice.Status.OPEN) {
-                    send(
-                            $.Refund.process,
-                            new Refund.Process(
-                                    note.id(), invoice.id(), note.amount().negate()));
+                    payBack(note);
                 }
                 left = left.subtract(part);
             }
         }
         product.write(row.id(), book -> book.invoices.stopRefunding());
+    }
+
+    static void payBack(Invoice note) {
+        send(
+                $.Refund.process,
+                new Refund.Process(
+                        note.id(),
+                        Objects.requireNonNull(note.corrects()),
+                        note.amount().negate()));
+    }
+
+    // Invoices of one run may have the same time.
+    private List<Invoice> latestFirst() {
+        return product.invoices(row.account(), INVOICES_TO_CREDIT).stream()
+                .filter(invoice -> invoice.corrects() == null)
+                .sorted(Comparator.comparingLong(InvoiceWriter::countOf).reversed())
+                .toList();
+    }
+
+    private static long countOf(Invoice invoice) {
+        return Long.parseLong(invoice.id().replaceFirst("(?s).*-(\\d+)(~\\d+)?", "$1"));
     }
 
     /** Returns what is left of an invoice, in the terms of its lines. */

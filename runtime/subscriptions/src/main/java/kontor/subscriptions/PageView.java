@@ -66,7 +66,7 @@ record PageView(
     private List<Offer> offers() {
         boolean isPausing = row.status() == Status.PAUSED
                 || (row.scheduled() != null && row.scheduled().kind() == Kind.PAUSED);
-        if (product.isManaged || row.hasOverdueInvoice() || isPausing) {
+        if (product.isManaged || !row.ledger().arrears().debts().isEmpty() || isPausing) {
             return List.of();
         }
         var present = terms();

@@ -58,13 +58,13 @@ public final class Plan {
 
     /** Sets the price of a month, once for each currency. */
     public Plan monthly(Money price, Money... inOtherCurrencies) {
-        prices.put(Interval.MONTH, all(price, inOtherCurrencies));
+        prices.computeIfAbsent(Interval.MONTH, _ -> new ArrayList<>()).addAll(all(price, inOtherCurrencies));
         return this;
     }
 
     /** Sets the price of a year, once for each currency. */
     public Plan yearly(Money price, Money... inOtherCurrencies) {
-        prices.put(Interval.YEAR, all(price, inOtherCurrencies));
+        prices.computeIfAbsent(Interval.YEAR, _ -> new ArrayList<>()).addAll(all(price, inOtherCurrencies));
         return this;
     }
 

@@ -47,6 +47,7 @@ final class SubscriptionRules {
                 every("53 3 * * *", () -> {
                             worker.catchUp(ago(hours(1)));
                             worker.chargeUntried($.Invoice.createdAt.below(ago(days(1))));
+                            worker.requireNoOrphans();
                         })
                         .without(Rule.Guarantee.EACH_THROWS));
     }
@@ -63,6 +64,17 @@ final class SubscriptionRules {
                 "settled",
                 on($.Invoice.updated, invoice -> dunning.settled(invoice))
                         .when(invoice -> product.ownsInvoice(invoice.id()) && !product.isOwed(invoice))
+                        .parallel());
+        rules.put(
+                "paid",
+                on($.Payment.succeeded, payment -> Dunning.paid(payment))
+                        .when(payment -> product.ownsInvoice(payment.id()))
+                        .parallel());
+        rules.put(
+                "credited",
+                on($.Invoice.credited.changes(), invoice -> dunning.creditedInFull(invoice))
+                        .when(invoice -> product.ownsInvoice(invoice.id())
+                                && invoice.amountAfterCredits().signum() == 0)
                         .parallel());
         rules.put(
                 "deleted",

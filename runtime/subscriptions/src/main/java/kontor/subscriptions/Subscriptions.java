@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import kontor.sdk.Do;
 import kontor.sdk.Lambdas;
 import kontor.sdk.Rule;
@@ -25,6 +26,7 @@ import kontor.subscriptions.SubscriptionAccount.Kind;
 import kontor.subscriptions.ledger.Book;
 import kontor.subscriptions.ledger.Line;
 import kontor.subscriptions.ledger.Overage;
+import kontor.subscriptions.ledger.Terms;
 
 /**
  * Bills the subscriptions to one product. Keep it in a field of your business, which adds its rules, and call its operations from any rule:
@@ -166,7 +168,7 @@ public final class Subscriptions implements RuleSet {
         return product.operate(account, Book::resume);
     }
 
-    /** Ends the subscription, if there is one. With {@code NOW}, the unused part of a paid period is refunded. Unpaid invoices stay owed. */
+    /** Ends the subscription, if there is one. The time that has been paid for and not used is refunded. Unpaid invoices stay owed. */
     public void cancel(String account, When when) {
         product.find(account).ifPresent(_ -> product.operate(account, book -> book.cancel(when)));
     }
@@ -178,10 +180,11 @@ public final class Subscriptions implements RuleSet {
 
     /** Chooses the account's currency. Refused while it has a subscription or a balance in another. */
     public void billIn(String account, String currency) {
-        var wanted = money("0", currency).currency();
-        if (!product.catalogue.currencies().contains(wanted)) {
-            throw refuse("no plan has a price in " + wanted + "; expected one of " + product.catalogue.currencies());
-        }
+        var known = product.catalogue.currencies();
+        var wanted = known.stream()
+                .filter(one -> one.getCurrencyCode().equalsIgnoreCase(currency.strip()))
+                .findFirst()
+                .orElseThrow(() -> refuse("no plan has a price in " + currency + "; expected one of " + known));
         product.operate(account, book -> book.billIn(wanted));
     }
 
@@ -193,7 +196,7 @@ public final class Subscriptions implements RuleSet {
         });
     }
 
-    /** Adds an item to the next invoice, such as a setup fee. */
+    /** Adds an item, such as a setup fee, to the next invoice. If no period is running, it is billed at once. */
     public void addItem(String account, String description, Money amount) {
         product.operate(account, book -> {
             Catalogue.requireAmount(amount, book.currency());
@@ -217,7 +220,7 @@ public final class Subscriptions implements RuleSet {
 
     /** Records usage at a time of the last 35 days. If its period has been billed, it goes on the next invoice. */
     public void record(String account, String meter, long units, Instant at) {
-        if (!product.hasMeter(meter) || product.counters.containsKey(meter)) {
+        if (!(product.hasMeter(meter) || hasAgreedTo(account, meter)) || product.counters.containsKey(meter)) {
             throw refuse(
                     "'" + meter
                             + "' is no meter that takes recorded usage; add it to a plan with metered(...), and do not name it in counting(...)");
@@ -227,6 +230,12 @@ public final class Subscriptions implements RuleSet {
                     + "; expected zero or more, at a time of the last " + Overage.LATEST.toDays() + " days");
         }
         db.create($.Usage, new Usage(newId(), account, product.idOf(meter), at, units));
+    }
+
+    // Its plan may have been removed.
+    private boolean hasAgreedTo(String account, String meter) {
+        return get(account).ledger().service().terms() instanceof Terms terms
+                && terms.meters().stream().anyMatch(one -> one.name().equals(meter));
     }
 
     /** Creates and charges all invoices that are due, and waits for that. The library does so by itself; this is for work that needs them to be there. */
@@ -257,13 +266,19 @@ public final class Subscriptions implements RuleSet {
 
     /** Returns a limit of the account's plan: {@link Long#MAX_VALUE} if the plan has none, and 0 if the account is not served. Refused if no plan has it. */
     public long limit(String account, String what) {
-        requireKnown(product.catalogue.plans().stream().anyMatch(plan -> plan.limits.containsKey(what)), "limit", what);
-        return servedPlan(account).map(plan -> plan.limitOf(what)).orElse(0L);
+        var served = servedPlan(account);
+        requireKnown(
+                Stream.concat(served.stream(), product.catalogue.plans().stream())
+                        .anyMatch(plan -> plan.limits.containsKey(what)),
+                "limit",
+                what);
+        return served.map(plan -> plan.limitOf(what)).orElse(0L);
     }
 
     private static void requireKnown(boolean isKnown, String kind, String name) {
         if (!isKnown) {
-            throw refuse("no plan has the " + kind + " '" + name + "'; correct the name, or add it to a plan");
+            throw refuse("no plan has the " + kind + " '" + name
+                    + "'; correct the name, or add it to a plan, which may be hidden()");
         }
     }
 

@@ -36,7 +36,7 @@ record Worker(Product product) {
         announce(
                 row,
                 row.ledger().invoices().drafts().stream().map(writer::create).toList());
-        if (row.ledger().invoices().refundable().signum() > 0) {
+        if (row.ledger().invoices().isRefunding()) {
             writer.refund();
         }
     }
@@ -76,12 +76,19 @@ record Worker(Product product) {
                                 .map(Payment::amount)
                                 .orElse(BigDecimal.ZERO));
             } else if (!product.isOwed(invoice)) {
-                settled.put(
-                        debt.invoice(),
-                        invoice.status() == Invoice.Status.VOID ? invoice.amountAfterCredits() : BigDecimal.ZERO);
+                settled.put(debt.invoice(), waived(invoice));
             }
         }
         return settled;
+    }
+
+    private static BigDecimal waived(Invoice invoice) {
+        if (invoice.status() == Invoice.Status.VOID) {
+            return invoice.amountAfterCredits();
+        }
+        return invoice.amountAfterCredits().signum() == 0 && !Dunning.wasPaid(invoice)
+                ? invoice.amount()
+                : BigDecimal.ZERO;
     }
 
     private long count(String account, Overage.Question question) {
@@ -121,6 +128,18 @@ record Worker(Product product) {
                     for (int i = 0; i < SECONDS_TO_WAIT && isBehind(row.id(), time); i++) {
                         sleep(seconds(1));
                     }
+                });
+    }
+
+    /** Refused if a subscription of another name is long overdue, as it is after a change of {@code named}. */
+    void requireNoOrphans() {
+        var forgotten =
+                where($.SubscriptionAccount.due.atMost(ago(days(2))), $.SubscriptionAccount.product.not(product.name));
+        db.first($.SubscriptionAccount, forgotten, $.SubscriptionAccount.due.ascending())
+                .ifPresent(row -> {
+                    throw refuse("the subscription " + row.id() + " has been due since " + row.due()
+                            + ", and nothing has billed it; expected Subscriptions that are named(\"" + row.product()
+                            + "\"). Restore that name, or delete its rows");
                 });
     }
 

@@ -307,9 +307,7 @@ public final class Book {
         if (kind == Kind.PAUSED) {
             service.phase = Service.Phase.PAUSED;
         } else if (kind == Kind.ENDED) {
-            if (service.running instanceof Span span && span.isPrepaid()) {
-                invoices.refund(span.feeFrom(now));
-            }
+            invoices.refund();
             service.phase = Service.Phase.ENDED;
             service.dates = null;
             invoices.billAt(now);
@@ -380,6 +378,17 @@ public final class Book {
         tell(Kind.PAYMENT_FAILED, invoice);
     }
 
+    /** Notes that staff have given back all of a paid invoice. If it has billed the present time, none of that is credited again. */
+    public void givenBack(String invoice, BigDecimal amount) {
+        if (invoices.isLatest(invoice)) {
+            invoices.waived(invoice, amount, isPrepaid());
+        }
+    }
+
+    private boolean isPrepaid() {
+        return service.running != null && service.running.isPrepaid();
+    }
+
     public void methodSaved() {
         if (!arrears.debts().isEmpty()) {
             arrears = arrears.withNewMethod();
@@ -388,9 +397,9 @@ public final class Book {
 
     /** Takes the debts that are settled, each with the amount that was waived. Plans the charges that are due, and suspends or restores the service. */
     public void review(Map<String, BigDecimal> settled) {
-        boolean isPrepaid = service.running != null && service.running.isPrepaid();
-        settled.forEach(
-                (invoice, waived) -> invoices.waived(arrears.has(invoice) ? waived : BigDecimal.ZERO, isPrepaid));
+
+        settled.forEach((invoice, waived) ->
+                invoices.waived(invoice, arrears.has(invoice) ? waived : BigDecimal.ZERO, isPrepaid()));
         boolean wasOverdue = arrears.isOverdue();
         arrears = arrears.reviewed(settled.keySet(), now, retries, charges);
         align();

@@ -22,7 +22,9 @@ public final class Invoices {
      * @param billAt since when an invoice is due
      * @param ended the metered spans whose usage may still change
      * @param count the number of drafts so far
-     * @param refundable the credit from a cancellation that has yet to be paid back
+     * @param unused the part of the credit that stems from unused time
+     * @param isRefunding whether a cancellation has yet to pay that back
+     * @param credited the invoices that the last cancellation has credited, to tell its notes from those of staff
      * @param waived what was never paid of the running span, and is therefore not credited if it ends early
      */
     public record State(
@@ -31,9 +33,12 @@ public final class Invoices {
             List<Span> ended,
             List<Draft> drafts,
             long count,
-            BigDecimal refundable,
+            BigDecimal unused,
+            boolean isRefunding,
+            List<String> credited,
             BigDecimal waived) {
-        static final State NONE = new State(List.of(), null, List.of(), List.of(), 0, BigDecimal.ZERO, BigDecimal.ZERO);
+        static final State NONE =
+                new State(List.of(), null, List.of(), List.of(), 0, BigDecimal.ZERO, false, List.of(), BigDecimal.ZERO);
     }
 
     /** An invoice that has yet to be created. Its period is unique, and the same after a restore. */
@@ -42,9 +47,11 @@ public final class Invoices {
     private final List<Line> lines;
     private final List<Span> ended;
     private final List<Draft> drafts;
+    private final List<String> credited;
     private @Nullable Instant billAt;
     private long count;
-    private BigDecimal refundable;
+    private BigDecimal unused;
+    private boolean isRefunding;
     private BigDecimal balance;
     private BigDecimal waived;
 
@@ -52,16 +59,26 @@ public final class Invoices {
         this.lines = new ArrayList<>(state.lines());
         this.ended = new ArrayList<>(state.ended());
         this.drafts = new ArrayList<>(state.drafts());
+        this.credited = new ArrayList<>(state.credited());
         this.billAt = state.billAt();
         this.count = state.count();
-        this.refundable = state.refundable();
+        this.unused = state.unused();
+        this.isRefunding = state.isRefunding();
         this.balance = balance;
         this.waived = state.waived();
     }
 
     State state() {
         return new State(
-                List.copyOf(lines), billAt, List.copyOf(ended), List.copyOf(drafts), count, refundable, waived);
+                List.copyOf(lines),
+                billAt,
+                List.copyOf(ended),
+                List.copyOf(drafts),
+                count,
+                unused,
+                isRefunding,
+                List.copyOf(credited),
+                waived);
     }
 
     BigDecimal balance() {
@@ -91,38 +108,52 @@ public final class Invoices {
     }
 
     /** Takes back credit for an amount that the customer has not paid after all, because it may stem from that invoice. */
-    void waived(BigDecimal amount, boolean isRunning) {
-        var unused = Line.sum(
-                lines.stream().filter(line -> line.type() == Line.Type.UNUSED).toList());
-        var taken = balance.add(unused).negate().max(BigDecimal.ZERO).min(amount);
+    void waived(String invoice, BigDecimal amount, boolean isRunning) {
+        if (credited.contains(invoice)) {
+            return;
+        }
+        var taken = unused.min(amount);
         balance = balance.add(taken);
+        unused = unused.subtract(taken);
         waived = isRunning ? waived.add(amount).subtract(taken) : waived;
     }
 
     /** Credits the rest of a span that was billed in advance. */
     void unused(Line credit) {
         add(List.of(credit));
-        balance = balance.add(waived.min(credit.amount().negate()));
+        var unpaid = waived.min(credit.amount().negate());
+        balance = balance.add(unpaid);
+        unused = unused.subtract(credit.amount()).subtract(unpaid);
         waived = BigDecimal.ZERO;
     }
 
-    void refund(BigDecimal amount) {
-        refundable = refundable.add(amount);
+    /** Asks to pay back all credit for unused time, also that of an earlier pause, suspension or downgrade. */
+    void refund() {
+        isRefunding = true;
+        credited.clear();
+    }
+
+    public void crediting(String invoice) {
+        credited.add(invoice);
+    }
+
+    boolean isLatest(String invoice) {
+        return invoice.endsWith("-" + count);
     }
 
     /** Returns what is to be paid back, once the last invoice has taken its part. */
     public BigDecimal refundable() {
-        return billAt == null ? refundable.min(balance.negate()).max(BigDecimal.ZERO) : BigDecimal.ZERO;
+        return isRefunding && billAt == null ? unused.min(balance.negate()).max(BigDecimal.ZERO) : BigDecimal.ZERO;
     }
 
     public void refunded(BigDecimal amount) {
         balance = balance.add(amount);
-        refundable = refundable.subtract(amount);
+        unused = unused.subtract(amount).max(BigDecimal.ZERO);
     }
 
     /** Leaves the rest of a refund as a credit. */
     public void stopRefunding() {
-        refundable = billAt == null ? BigDecimal.ZERO : refundable;
+        isRefunding = isRefunding && billAt != null;
     }
 
     void created(Draft draft) {
@@ -130,7 +161,7 @@ public final class Invoices {
     }
 
     boolean hasWork() {
-        return billAt != null || !drafts.isEmpty() || refundable.signum() > 0;
+        return billAt != null || !drafts.isEmpty() || isRefunding;
     }
 
     /** Returns when to look for late usage, if no renewal will. */
@@ -172,6 +203,10 @@ public final class Invoices {
         var sum = Line.sum(all);
         lines.clear();
         billAt = null;
+        // New charges use up the credit for unused time first, so that a gift is never paid out.
+        var charged = Line.sum(
+                all.stream().filter(line -> line.type() != Line.Type.UNUSED).toList());
+        unused = unused.subtract(charged).max(BigDecimal.ZERO);
         if (all.stream().allMatch(line -> line.type() == Line.Type.UNUSED)) {
             balance = balance.add(sum);
             return BigDecimal.ZERO;

@@ -20,13 +20,17 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import kontor.sdk.Business;
+import kontor.sdk.KontorEdition;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Invoice;
+import kontor.subscriptions.Plan;
 import kontor.subscriptions.SubscriptionAccount;
 import kontor.subscriptions.SubscriptionAccount.Kind;
 import kontor.subscriptions.SubscriptionAccount.Status;
+import kontor.subscriptions.Subscriptions;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.Rehearsed;
 import kontor.testkit.TestPaymentMethod;
@@ -192,6 +196,25 @@ class CollectingTest {
                 .then(world -> assertThat(world.deliveries())
                         .extracting(Delivery::to, Delivery::subject)
                         .contains(tuple("ada@readers.example", "Ihr Abonnement ist gesperrt")));
+    }
+
+    @KontorEdition(2)
+    static final class Renamed implements Business {
+        final Subscriptions billing =
+                Subscriptions.of(Plan.plan("basic").monthly(eur("30"))).named("gym");
+    }
+
+    @Test
+    void subscriptionsThatARenamedProductLeavesBehindFailTheDailyLook() {
+        var earlier = new ArrayList<SubscriptionAccount>();
+        story().when($.Desk.call, doing(billing -> billing.subscribe(ADA, "basic")))
+                .then(world -> earlier.add(row(world, ADA)));
+        Rehearsal.rehearse(Renamed.class)
+                .at(at("2030-05-01"))
+                .given(kontor.subscriptions.$.SubscriptionAccount, earlier.getFirst())
+                .after(days(3))
+                .then(world -> assertThat(world.runs())
+                        .anyMatch(run -> String.valueOf(run.error()).contains("named(\"subscription\")")));
     }
 
     @Test

@@ -72,6 +72,12 @@ class CustomerPageTest {
     }
 
     @Test
+    void aCustomerWithADeclinedInvoiceCannotRunUpAnother() {
+        var declined = order(invited().givenPaymentMethod(ADA, TestPaymentMethod.DECLINED_CARD), "basic", "30.00");
+        order(declined, "pro", "60.00").then(world -> assertThat(amounts(world)).containsExactly("30.00"));
+    }
+
+    @Test
     void anAbandonedChoiceDoesNotComeBackWithALaterCard() {
         var abandoned = order(invited().givenPaymentMethod(ADA, TestPaymentMethod.NONE), "basic", "30.00");
         visit(abandoned, true, "action=method")

@@ -146,8 +146,9 @@ class PeriodsTest {
                 .when($.Desk.call, doing(billing -> billing.pause(ADA, NOW)))
                 .until(at("2030-07-02"))
                 .then(world -> {
-                    assertThat(lines(invoices(world).getLast()))
+                    assertThat(lines(invoices(world).get(1)))
                             .containsExactly("Basic, 6 June 2030 to 1 July 2030: 25.00", "Credit: -20.00");
+                    assertThat(kept(world)).isEqualTo("10.00");
                     assertThat(row(world, ADA).status()).isEqualTo(Status.ENDED);
                 });
     }
