@@ -18,6 +18,7 @@ final class Firm {
     private static final String RULES = """
             import kontor.sdk.api.*;
             import kontor.sdk.builtin.API;
+            import kontor.sdk.pages.*;
             import kontor.sdk.words.Where;
 
             public final class Firm implements Business {
@@ -49,6 +50,7 @@ final class Firm {
                 final Rule leave = on($.Email.unsubscribed, reader -> {});
                 final Rule hook = on($.Webhook.received, hook -> {});
                 final Rule echo = on($.API.called, call -> API.Response.ok("echo"));
+                final Rule page = Pages.serve("own", request -> new PageResponse(200, "<p>Hello", null, null));
                 final Rule yearly = every("0 0 29 2 *", () -> {});
 
                 final Rule open = on($.Job.open, job -> {
