@@ -153,7 +153,7 @@ record PageView(
                 .with("quote", quote)
                 .with("dueNow", quote.dueNow().amount().toPlainString())
                 .with("wholePrice", quote.price().amount().toPlainString())
-                .with("later", quote.effective().isAfter(row.ledger().asOf()))
+                .with("later", quote.effective().isAfter(product.book(row).time()))
                 .with("hasChanged", hasChanged));
     }
 

@@ -180,9 +180,8 @@ final class Product {
         subscribe(book, terms, when);
         var dueNow = withTax(book.billWithoutUsage(minimum), row.currency());
         var after = book.row();
-        var effective = after.scheduled() == null
-                ? after.ledger().asOf()
-                : after.scheduled().at();
+        var effective =
+                after.scheduled() == null ? book.time() : after.scheduled().at();
         return new Quote(
                 dueNow,
                 effective,

@@ -63,7 +63,16 @@ public final class Book {
 
     // --- reading
 
+    /** Returns the stored row if only time has passed, so that a look at it writes nothing. */
     public SubscriptionAccount row() {
+        return rowAt(stored.ledger().asOf()).equals(stored) ? stored : rowAt(now);
+    }
+
+    public Instant time() {
+        return now;
+    }
+
+    private SubscriptionAccount rowAt(Instant asOf) {
         var terms = service.terms;
         var planned = service.planned;
         var due = invoices.hasWork() || !events.isEmpty() || !charges.isEmpty() ? now : nextWork();
@@ -87,7 +96,7 @@ public final class Book {
                 due,
                 requests,
                 new Ledger(
-                        now,
+                        asOf,
                         service.state(),
                         invoices.state(),
                         arrears,
