@@ -56,7 +56,17 @@ class RoleLeaksTest {
 
         assertThat(answered)
                 .containsOnly(
-                        "", "console", "health", "api", "auth", "mcp", "webhooks", "decide", "pay", "unsubscribe");
+                        "",
+                        "console",
+                        "health",
+                        "api",
+                        "auth",
+                        "mcp",
+                        "webhooks",
+                        "decide",
+                        "pages",
+                        "pay",
+                        "unsubscribe");
     }
 
     @Test
@@ -161,7 +171,8 @@ class RoleLeaksTest {
         var acme = office.as("acme");
         assertThat(acme.get("/rules").each("business")).containsOnly("Acme Analytics");
         assertThat(acme.get("/runs").each("rule")).isNotEmpty().allMatch(rule -> rule.startsWith("AcmeAnalytics."));
-        assertThat(acme.get("/db").each("noun")).containsOnly("Account", "Database", "UsageRecord");
+        assertThat(acme.get("/db").each("noun"))
+                .containsOnly("Account", "Database", "SubscriptionAccount", "SubscriptionPeriod", "UsageRecord");
         var builtIn = root.get("/runs?rule=BuiltIn.Mail.send").at("/items/0/id");
         needs("read:business:Kontor", acme.get("/runs/" + builtIn));
         needs("read:business:Kontor", acme.get("/runs/states?rule=BuiltIn.Mail.send"));

@@ -82,12 +82,21 @@ class RoleTableTest {
                 var result = caller.mcp("tools/call", "{'name':'%s','arguments':%s}".formatted(tool, arguments))
                         .path("result");
                 check(cell, !result.path("isError").asBoolean(true), result.toString());
-                var listed = caller.mcp("tools/list", "{}").at("/result/tools").valueStream();
-                assertThat(listed.anyMatch(one -> one.path("name").asText().equals(tool)))
-                        .as(cell.toString())
-                        .isEqualTo(cell.allowed());
+                assertThat(isListed(caller, tool, "{}")).as(cell.toString()).isEqualTo(cell.allowed());
             }
         }
+    }
+
+    private static boolean isListed(Caller caller, String tool, String cursor) {
+        var page = caller.mcp("tools/list", cursor).path("result");
+        return page.path("tools")
+                        .valueStream()
+                        .anyMatch(one -> one.path("name").asText().equals(tool))
+                || (page.has("nextCursor")
+                        && isListed(
+                                caller,
+                                tool,
+                                "{'cursor':'" + page.get("nextCursor").asText() + "'}"));
     }
 
     @Test

@@ -46,6 +46,7 @@ class ForecastComesTrueTest {
             trade(node, seed);
             node.advanceTo(START.plus(Duration.ofDays(2)));
             var owed = Hire.total(operator, "Client", "owed");
+            var billed = Hire.total(operator, "Invoice", "amount");
 
             var printed = kontor("forecast", "--url", operator.url(), "--days", "60", "--json");
             var forecast = Wire.of(printed.json(), ForecastReport.class);
@@ -58,7 +59,9 @@ class ForecastComesTrueTest {
             var sums = new TreeMap<String, BigDecimal>();
             forecast.rules()
                     .forEach(work -> work.sums().forEach((field, sum) -> sums.merge(field, sum, BigDecimal::add)));
-            assertThat(sums.get("Invoice.amount")).isEqualByComparingTo(Hire.total(operator, "Invoice", "amount"));
+            assertThat(sums.get("Invoice.amount"))
+                    .isEqualByComparingTo(
+                            Hire.total(operator, "Invoice", "amount").subtract(billed));
             assertThat(sums.get("Client.owed"))
                     .isEqualByComparingTo(Hire.total(operator, "Client", "owed").subtract(owed));
         }

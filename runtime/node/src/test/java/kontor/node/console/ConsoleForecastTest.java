@@ -17,7 +17,7 @@ class ConsoleForecastTest {
         try (var window = console.open()) {
             var page = window.go("forecast");
             page.getByLabel("Days").selectOption("60");
-            assertThat(page.locator("tr:has-text('AcmeAnalytics.Billing.generateInvoices')")
+            assertThat(page.locator("tr:has-text('AcmeAnalytics.subscriptions.renew')")
                             .first())
                     .containsText("Invoice.amount");
             assertThat(page.locator("[role=img][aria-label=Mails] canvas")).isVisible();
