@@ -81,6 +81,9 @@ record InvoiceWriter(Product product, SubscriptionAccount row) {
 
     /** Credits the latest invoices with the unused time of a cancelled subscription. What they cannot take stays as a credit. */
     void refund() {
+        if (!row.ledger().invoices().isRefunding()) {
+            return;
+        }
         var left = product.book(row).invoices.refundable();
         for (var invoice : latestFirst()) {
             if (invoice.status() == Invoice.Status.VOID) {

@@ -33,11 +33,16 @@ record Worker(Product product) {
             send($.SubscriptionAccount.woken, new Woken(row.id(), wakeAt), wakeAt);
         }
         var writer = new InvoiceWriter(product, row);
-        announce(
-                row,
-                row.ledger().invoices().drafts().stream().map(writer::create).toList());
-        if (row.ledger().invoices().isRefunding()) {
+        var invoices =
+                row.ledger().invoices().drafts().stream().map(writer::create).toList();
+        // A debt is reduced before the business hears of the end, and may waive it. A refund needs Stripe, so it comes
+        // last.
+        if (row.ledger().arrears().debts().isEmpty()) {
+            announce(row, invoices);
             writer.refund();
+        } else {
+            writer.refund();
+            announce(row, invoices);
         }
     }
 

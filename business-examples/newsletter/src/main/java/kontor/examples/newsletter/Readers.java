@@ -53,12 +53,17 @@ final class Readers {
     static void waiveUnpaid(String account) {
         for (var payment : db.list(
                 $.Payment, where($.Payment.account.is(account), $.Payment.status.is(Payment.Status.DECLINED)))) {
+            var open = $.Invoice.status.is(Invoice.Status.OPEN);
             db.tryUpdate(
                             $.Invoice,
                             payment.id(),
-                            where($.Invoice.status.is(Invoice.Status.OPEN)),
+                            where(open, $.Invoice.credited.missing()),
                             $.Invoice.status.to(Invoice.Status.VOID))
                     .ifPresent(_ -> subscriptions.cancel(account, NOW));
+            // The end of a suspended subscription has credited a part, and such an invoice cannot be voided.
+            if (db.count($.Invoice, where(open, $.Invoice.id.is(payment.id()))) > 0) {
+                send($.Invoice.credit, new Invoice.Credit(payment.id(), null));
+            }
         }
     }
 }
