@@ -25,7 +25,7 @@ class PlantedMeaningBugsTest {
         A_LATER_EVENT_WINS(KERNEL + "WaitSteps", "steps.has(Guarantee.EARLIEST_EVENT_WINS)", "false"),
         THE_EVENT_OF_A_STOPPED_SCOPE_COUNTS_AGAIN(
                 KERNEL + "step/StoppedBody",
-                "steps.seen().takeFrom(Values.done(found), steps::currentNameOf);",
+                "steps.seen().takeFrom(found, steps::currentNameOf);",
                 "",
                 "rehearseChoices"),
         A_CONTINUATION_FORGETS_ITS_EVENTS(
