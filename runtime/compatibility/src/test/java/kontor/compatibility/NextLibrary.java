@@ -25,7 +25,7 @@ final class NextLibrary implements CodeTransform {
         var next = new ArrayList<>(jars);
         var carrier = next.removeLast();
         // The other jars name the original in their manifests, and the first library of a name is used.
-next.addFirst(Files.copy(carrier, folder.resolve(carrier.getFileName())));
+        next.addFirst(Files.copy(carrier, folder.resolve(carrier.getFileName())));
         try (var outer = FileSystems.newFileSystem(next.getFirst());
                 var library = FileSystems.newFileSystem(outer.getPath("META-INF/lib/kontor-subscriptions.jar"))) {
             var worker = library.getPath("kontor/subscriptions/Worker.class");
