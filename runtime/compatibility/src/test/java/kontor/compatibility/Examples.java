@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import kontor.connectors.MailConnector;
 import kontor.kernel.entity.Decision;
@@ -59,7 +58,6 @@ import kontor.testkit.virtual.VirtualNode;
 import kontor.testkit.virtual.Witness;
 import kontor.virtual.DefaultAnswers;
 import kontor.virtual.VirtualStripe;
-import org.jspecify.annotations.Nullable;
 
 /** The jars of the example businesses on one data folder, in virtual time. A release is deployed as at the start of a node: checked, migrated and kept. */
 final class Examples implements AutoCloseable {
@@ -199,24 +197,14 @@ final class Examples implements AutoCloseable {
     }
 
     List<JsonNode> rows(String noun) {
-        return all(cursor -> store.rows(noun, Filter.EVERY, List.of(), Store.MOST_READ, cursor)).stream()
+        return Store.Page.all(cursor -> await(store.rows(noun, Filter.EVERY, List.of(), Store.MOST_READ, cursor)))
                 .map(row -> Json.of(row.entity().state()))
                 .toList();
     }
 
     List<RunRecord> runs() {
-        return all(cursor -> store.runs(null, null, Store.MOST_READ, cursor));
-    }
-
-    private static <T> List<T> all(Function<@Nullable String, CompletionStage<Store.Page<T>>> read) {
-        var all = new ArrayList<T>();
-        String cursor = null;
-        do {
-            var page = await(read.apply(cursor));
-            all.addAll(page.items());
-            cursor = page.cursor();
-        } while (cursor != null);
-        return all;
+        return Store.Page.all(cursor -> await(store.runs(null, null, Store.MOST_READ, cursor)))
+                .toList();
     }
 
     // Each call has ended when it returns, so that the store's threads decide nothing about the order of events.
