@@ -85,7 +85,7 @@ record InvoiceWriter(Product product, SubscriptionAccount row) {
             return;
         }
         var left = product.book(row).invoices.refundable();
-        for (var invoice : latestFirst()) {
+        for (var invoice : left.signum() > 0 ? latestFirst() : List.<Invoice>of()) {
             if (invoice.status() == Invoice.Status.VOID) {
                 // Nobody has paid for the time that it has billed.
                 break;
