@@ -4,7 +4,6 @@ import static kontor.kernel.port.Futures.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
@@ -63,13 +62,6 @@ public final class Records {
     }
 
     private static <T> List<T> all(Function<@Nullable String, CompletionStage<Page<T>>> read) {
-        var all = new ArrayList<T>();
-        String cursor = null;
-        do {
-            var page = await(read.apply(cursor));
-            all.addAll(page.items());
-            cursor = page.cursor();
-        } while (cursor != null);
-        return all;
+        return Page.all(cursor -> await(read.apply(cursor))).toList();
     }
 }
