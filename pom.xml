@@ -68,6 +68,8 @@
          Verifying the classes takes a tenth of their time; the nodes that they start as processes do verify.
          Huge pages save a little more in a virtual machine. Only Linux knows their flag. -->
     <kontor.test.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.3 -XX:+UseSerialGC -Xms768m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</kontor.test.compiler>
+    <!-- For modules whose simulators and rehearsals run long enough for the C2 compiler to pay off. -->
+    <kontor.test.computing>${kontor.jvm.flags} ${kontor.test.compiler} -XX:TieredStopAtLevel=4 -XX:CompileThresholdScaling=1 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=800</kontor.test.computing>
     <!-- Surefire, Failsafe and ./kontor test all read the properties that start with kontor.test. A module may override them. -->
     <kontor.test.flags>${kontor.jvm.flags} ${kontor.test.compiler}</kontor.test.flags>
     <!-- How many test classes of a module run at a time. They share one JVM, which loads and compiles each class once. -->

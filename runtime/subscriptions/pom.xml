@@ -13,6 +13,10 @@
   <artifactId>kontor-subscriptions</artifactId>
   <description>Subscription billing for a business: plans, proration, metered usage, dunning and a page for customers.</description>
 
+  <properties>
+    <kontor.test.flags>${kontor.test.computing}</kontor.test.flags>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kontor</groupId>

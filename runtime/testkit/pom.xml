@@ -16,8 +16,7 @@
   <properties>
     <!-- A rehearsal uses one core. -->
     <kontor.test.classes>2</kontor.test.classes>
-    <!-- The simulators run long enough for the C2 compiler to pay off. -->
-    <kontor.test.flags>${kontor.jvm.flags} ${kontor.test.compiler} -XX:TieredStopAtLevel=4 -XX:CompileThresholdScaling=1 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=800</kontor.test.flags>
+    <kontor.test.flags>${kontor.test.computing}</kontor.test.flags>
   </properties>
 
   <dependencies>

@@ -35,14 +35,14 @@ final class BusinessFile {
 
     private final ProcessingEnvironment environment;
     private final Diagnostics diagnostics;
-    private final ServiceFile file;
+    private final ListFile file;
     /** Binary names, because an element is not valid beyond its round. */
     private final Set<String> seen = new TreeSet<>();
 
     BusinessFile(ProcessingEnvironment environment, Diagnostics diagnostics) {
         this.environment = environment;
         this.diagnostics = diagnostics;
-        this.file = new ServiceFile(environment.getFiler(), Sdk.BUSINESS);
+        this.file = ListFile.ofService(environment.getFiler(), Sdk.BUSINESS);
     }
 
     /** Notes the businesses among classes and their nested classes. */
@@ -61,10 +61,10 @@ final class BusinessFile {
         }
         var earlier = gradlesResource().or(file::text);
         if (earlier.isPresent() && !earlier.get().startsWith(HEADING)) {
-            checkAuthors(ServiceFile.entries(earlier.get()));
+            checkAuthors(ListFile.entries(earlier.get()));
         } else if (earlier.isPresent() || !seen.isEmpty()) {
             var names = new TreeSet<>(seen);
-            names.addAll(ServiceFile.entries(earlier.orElse("")));
+            names.addAll(ListFile.entries(earlier.orElse("")));
             var lines = new ArrayList<>(List.of(HEADING));
             names.stream().filter(this::isListed).forEach(lines::add);
             file.write(lines);

@@ -11,13 +11,13 @@ import javax.lang.model.util.Elements;
  * vocabularies, so existing entries that are still valid are kept.
  */
 final class IndexFile {
-    private final ServiceFile file;
+    private final ListFile file;
     private final Elements elements;
     private final Annotations annotations;
     private final Set<String> names = new TreeSet<>();
 
     IndexFile(Filer filer, Elements elements, Annotations annotations) {
-        this.file = new ServiceFile(filer, Sdk.INDEX.canonicalName());
+        this.file = ListFile.ofService(filer, Sdk.INDEX.canonicalName());
         this.elements = elements;
         this.annotations = annotations;
     }
@@ -31,9 +31,7 @@ final class IndexFile {
         if (names.isEmpty()) {
             return;
         }
-        ServiceFile.entries(file.text().orElse("")).stream()
-                .filter(this::isValid)
-                .forEach(names::add);
+        ListFile.entries(file.text().orElse("")).stream().filter(this::isValid).forEach(names::add);
         file.write(names);
     }
 

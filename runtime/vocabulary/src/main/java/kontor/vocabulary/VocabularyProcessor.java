@@ -27,6 +27,7 @@ public final class VocabularyProcessor extends AbstractProcessor {
     private VocabularyReader reader;
     private IndexFile index;
     private BusinessFile businesses;
+    private UsedRecords used;
 
     /** For the compiler, which finds it in {@code META-INF/services}. */
     public VocabularyProcessor() {}
@@ -40,6 +41,7 @@ public final class VocabularyProcessor extends AbstractProcessor {
         reader = new VocabularyReader(elements, environment.getTypeUtils(), annotations, diagnostics);
         index = new IndexFile(environment.getFiler(), elements, annotations);
         businesses = new BusinessFile(environment, diagnostics);
+        used = new UsedRecords(environment);
     }
 
     @Override
@@ -63,9 +65,11 @@ public final class VocabularyProcessor extends AbstractProcessor {
         }
         packages.forEach(this::write);
         businesses.add(round.getRootElements());
+        used.add(round.getRootElements());
         if (round.processingOver() && !round.errorRaised()) {
             index.write();
             businesses.write();
+            used.write(written);
         }
         // Other processors may read the annotations too.
         return false;

@@ -107,6 +107,39 @@ class ClassConflictsTest {
     }
 
     @Test
+    void aJarWithoutACopyDisagreesIfItConstructsARecordWhoseComponentsHaveMoved() throws IOException {
+        var bare = jars.rebundled(fulfilment);
+        var swapped = edited("String zip, String city", "String city, String zip");
+
+        assertThat(load(swapped, bare).conflicts())
+                .singleElement()
+                .returns(true, ClassConflict::concernsWords)
+                .returns("words-2.jar", ClassConflict::used)
+                .returns("the vocabulary that fulfilment.jar was compiled against", ClassConflict::hidden)
+                .returns(List.of("words.Label"), ClassConflict::names);
+        assertThat(load(jars.rebundled(billing, swapped), bare).conflicts()).hasSize(1);
+        assertThat(load(jars.rebundled(fulfilment, swapped)).conflicts()).hasSize(1);
+
+        assertThat(load(words, bare).conflicts()).isEmpty();
+        assertThat(load(edited("city", "town"), bare).conflicts()).isEmpty();
+        assertThat(load(swapped, jars.rebundled(billing)).conflicts()).isEmpty();
+    }
+
+    @Test
+    void aVocabularyThatIsOnlyNamedInFullIsComparedToo() throws IOException {
+        var sources = new Sources(Map.of()).type("sales.Sales", """
+                public final class Sales implements Business {
+                    final Rule cut = on(words.$.Label.wanted, _ -> new words.Part(3, 4).width());
+                }""");
+        var sales = jars.rebundled(jars.bundle("sales.jar", sources, words));
+
+        assertThat(load(edited("int width, int height", "int height, int width"), sales)
+                        .conflicts())
+                .singleElement()
+                .returns(List.of("words.Part"), ClassConflict::names);
+    }
+
+    @Test
     void anotherMethodBodyIsAConflictButNoDisagreement() throws IOException {
         assertThat(conflictsWith(edited("\"!\"", "\"?\"")))
                 .singleElement()

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.jar.JarEntry;
@@ -53,7 +54,7 @@ public final class ClassConflicts {
      * @param hasTeams whether several jars have businesses. If not, separately given libraries are one project's class path
      */
     public static List<ClassConflict> among(List<JarCopy> copies, Predicate<String> isNodes, boolean hasTeams) {
-        if (JarCopy.given(copies).size() < 2) {
+        if (copies.size() < 2) {
             return List.of();
         }
         var jars = new ArrayList<OpenJar>();
@@ -77,7 +78,8 @@ public final class ClassConflicts {
     private List<ClassConflict> compare(List<JarCopy> given) throws IOException {
         var loaded = firstCopies(jars);
         for (var bundle : jars) {
-            if (given.contains(bundle.copy())
+            if (given.size() > 1
+                    && given.contains(bundle.copy())
                     && (hasTeams
                             || !bundle.copy().libraries().isEmpty()
                             || !JarLayout.declared(bundle.file()).isEmpty())) {
@@ -85,10 +87,25 @@ public final class ClassConflicts {
                         .forEach((file, own) -> compare(file, loaded.getOrDefault(file, own), own, bundle));
             }
         }
-        return found.entrySet().stream()
-                .filter(one -> !isCovered(one.getKey()))
-                .map(one -> conflict(one.getKey(), one.getValue()))
-                .toList();
+        var conflicts = new ArrayList<ClassConflict>();
+        found.forEach((pair, names) -> {
+            if (!isCovered(pair)) {
+                conflicts.add(conflict(pair, names));
+            }
+        });
+        // Differing copies say more, and have the same remedy.
+        if (conflicts.stream().noneMatch(ClassConflict::concernsWords)) {
+            for (var jar : jars) {
+                for (var type : ReorderedRecords.in(jar, loaded::get)) {
+                    conflicts.add(new ClassConflict(
+                            nameWithBundle(Objects.requireNonNull(loaded.get(type + CLASS))),
+                            "the vocabulary that " + nameWithBundle(jar) + " was compiled against",
+                            List.of(type.replace('/', '.')),
+                            null));
+                }
+            }
+        }
+        return conflicts;
     }
 
     private List<OpenJar> withLibraries(OpenJar bundle) {
@@ -181,18 +198,23 @@ public final class ClassConflicts {
         if (names.size() > MAX_NAMES) {
             shown.add("and others");
         }
-        var around = jars.stream()
-                .filter(jar ->
-                        jar.copy().libraries().contains(pair.used().copy().hash()))
-                .findFirst()
-                .orElse(pair.used());
         return new ClassConflict(
-                name(pair.used(), around),
+                nameWithBundle(pair.used()),
                 name(pair.hidden(), pair.bundle()),
                 List.copyOf(shown),
                 pair.difference() == Difference.WORDS
                         ? null
                         : pair.hidden().copy().name());
+    }
+
+    private String nameWithBundle(OpenJar library) {
+        return name(
+                library,
+                jars.stream()
+                        .filter(jar ->
+                                jar.copy().libraries().contains(library.copy().hash()))
+                        .findFirst()
+                        .orElse(library));
     }
 
     private static String name(OpenJar jar, OpenJar bundle) {

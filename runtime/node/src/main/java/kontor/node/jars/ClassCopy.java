@@ -15,10 +15,12 @@ import java.lang.classfile.attribute.RecordAttribute;
 import java.lang.classfile.attribute.RuntimeVisibleAnnotationsAttribute;
 import java.lang.classfile.attribute.SignatureAttribute;
 import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.MethodRefEntry;
 import java.lang.classfile.constantpool.Utf8Entry;
 import java.lang.reflect.AccessFlag;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -75,6 +77,22 @@ final class ClassCopy {
             case Utf8Entry text -> typesIn(text);
             default -> Stream.<String>empty();
         });
+    }
+
+    /** Whether it calls or refers to a constructor of a class. */
+    boolean constructs(String type) {
+        return StreamSupport.stream(model.constantPool().spliterator(), false)
+                .anyMatch(entry -> entry instanceof MethodRefEntry method
+                        && method.name().equalsString("<init>")
+                        && method.owner().asInternalName().equals(type));
+    }
+
+    /** Returns the names of a record's components, in their order. */
+    List<String> componentNames() {
+        return model.findAttribute(Attributes.record()).stream()
+                .flatMap(record -> record.components().stream())
+                .map(component -> component.name().stringValue())
+                .toList();
     }
 
     /** Returns the internal names of the classes in the types of a record's components. */

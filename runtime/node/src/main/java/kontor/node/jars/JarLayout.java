@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
@@ -27,6 +29,7 @@ public final class JarLayout {
 
     private static final Pattern LIBRARY = Pattern.compile("META-INF/lib/[^/]+\\.jar");
     private static final String ORDER = "META-INF/lib/classpath";
+    private static final String USED_RECORDS = "META-INF/kontor/used-records";
 
     private JarLayout() {}
 
@@ -48,6 +51,17 @@ public final class JarLayout {
                 .map(line -> line.replaceFirst("#.*", "").strip())
                 .filter(name -> !name.isEmpty())
                 .toList();
+    }
+
+    /** Returns the components of other vocabularies' records that a jar was compiled against, by their internal names. */
+    static Map<String, List<String>> usedRecords(ZipFile jar) throws IOException {
+        var records = new HashMap<String, List<String>>();
+        text(jar, USED_RECORDS)
+                .lines()
+                .map(line -> List.of(line.split(" ")))
+                .filter(words -> words.size() > 1)
+                .forEach(words -> records.put(words.getFirst().replace('.', '/'), words.subList(1, words.size())));
+        return records;
     }
 
     /** Whether a jar has a list of businesses that the annotation processor has not written. */

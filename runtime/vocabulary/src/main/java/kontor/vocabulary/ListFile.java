@@ -9,10 +9,10 @@ import java.util.Optional;
 import javax.annotation.processing.Filer;
 import javax.tools.StandardLocation;
 
-/** A file of {@code META-INF/services} in the compiler's output. */
-record ServiceFile(Filer filer, String service) {
-    String path() {
-        return "META-INF/services/" + service;
+/** A file with one entry on each line, in the compiler's output. */
+record ListFile(Filer filer, String path) {
+    static ListFile ofService(Filer filer, String service) {
+        return new ListFile(filer, "META-INF/services/" + service);
     }
 
     /** Returns the text that an earlier build or the copying of resources has left. */
