@@ -35,10 +35,24 @@ import org.junit.jupiter.api.Test;
 class PeriodsTest {
 
     @Test
-    void aSubscriptionIsBilledInAdvanceAndRenewsAfterACrashAtEveryStep() {
-        story().when($.Desk.call, doing(billing -> billing.subscribe(ADA, "basic")))
+    void aSubscriptionBeginsAndRenewsOnceAfterACrashAtEveryStep() {
+        // Each crash plays the story again, so it leaves out the days on which nothing is due.
+        story().at(at("2030-04-29"))
+                .when($.Desk.call, doing(billing -> billing.subscribe(ADA, "calendar")))
                 .until(at("2030-05-02"))
                 .afterCrashAtEveryStep()
+                .thenNothingFails()
+                .then(world -> {
+                    assertThat(invoices(world)).extracting(Invoice::reference).containsExactly("RE-00001", "RE-00002");
+                    assertThat(kept(world)).isEqualTo("64.00");
+                    assertThat(kinds(world)).containsExactly(Kind.STARTED, Kind.RENEWED);
+                });
+    }
+
+    @Test
+    void aSubscriptionIsBilledInAdvanceAndRenews() {
+        story().when($.Desk.call, doing(billing -> billing.subscribe(ADA, "basic")))
+                .until(at("2030-05-02"))
                 .thenNothingFails()
                 .then(world -> {
                     assertThat(invoices(world))
@@ -106,7 +120,7 @@ class PeriodsTest {
     @Test
     void aCancellationNowRefundsTheUnusedTimeOnceButNoGift() {
         story().when($.Desk.call, doing(billing -> billing.subscribe(ADA, "basic")))
-                .until(at("2030-04-11"))
+                .until(at("2030-04-03"))
                 .when($.Desk.call, doing(billing -> billing.credit(ADA, eur("5"))))
                 .when($.Desk.call, doing(billing -> billing.cancel(ADA, NOW)))
                 .when($.Desk.call, doing(billing -> billing.cancel(ADA, NOW)))
@@ -114,8 +128,8 @@ class PeriodsTest {
                 .afterCrashAtEveryStep()
                 .thenNothingFails()
                 .then(world -> {
-                    assertThat(amounts(world)).containsExactly("30.00", "-20.00");
-                    assertThat(kept(world)).isEqualTo("10.00");
+                    assertThat(amounts(world)).containsExactly("30.00", "-28.00");
+                    assertThat(kept(world)).isEqualTo("2.00");
                     assertThat(row(world, ADA).balance()).isEqualByComparingTo("-5");
                 });
     }

@@ -47,8 +47,11 @@ class RefundsTest {
     @Test
     void aDebitThatIsWithTheBankIsRefundedWhenItArrives() {
         cancelled("04-04", subscribed(TestPaymentMethod.DEBIT, Choice.of("basic")))
-                .after(days(20))
+                .after(days(4))
                 .afterCrashAtEveryStep()
+                .then(isSettledWith("3.00"));
+        cancelled("04-04", subscribed(TestPaymentMethod.DEBIT, Choice.of("basic")))
+                .after(days(20))
                 .then(isSettledWith("3.00"));
     }
 
