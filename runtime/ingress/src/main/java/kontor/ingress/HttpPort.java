@@ -1,8 +1,13 @@
 package kontor.ingress;
 
 import io.helidon.webserver.WebServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import kontor.ingress.access.Keys;
 import kontor.ingress.access.OidcClient;
 import kontor.ingress.access.SubPrefixes;
@@ -15,6 +20,7 @@ import kontor.ingress.server.WebServers;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Causes;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Internal: the HTTP port of a node, which it opens before its store. Until an {@link Ingress} takes it over, the
@@ -39,6 +45,10 @@ public final class HttpPort implements AutoCloseable {
     /** Begins to listen. Refused if the port is in use (KON-1202), or if the server could not work with these settings. */
     public static HttpPort open(IngressSettings settings) {
         refuseInvalid(settings);
+        // Helidon would log a stack trace, and not tell us the reason.
+        whyUnavailable(settings).ifPresent(reason -> {
+            throw taken(settings, reason);
+        });
         var port = new HttpPort(settings);
         try {
             port.server.start();
@@ -49,13 +59,30 @@ public final class HttpPort implements AutoCloseable {
             return port;
         } catch (RuntimeException e) {
             port.close();
-            throw new KontorException(
-                    Code.HTTP_PORT_TAKEN,
-                    "cannot listen on " + settings.host() + ":" + settings.port() + ": "
-                            + Causes.root(e).getMessage()
-                            + "; stop what uses the port, or choose another one (KONTOR_HTTP_PORT)",
-                    e);
+            throw taken(settings, e);
         }
+    }
+
+    /** Returns why a server could not listen at this address now. */
+    @ApiStatus.Internal
+    public static Optional<Exception> whyUnavailable(IngressSettings settings) {
+        // It only binds, so that no client is accepted and dropped.
+        try (var socket = new Socket()) {
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(InetAddress.getByName(settings.host()), settings.port()));
+            return Optional.empty();
+        } catch (IOException | IllegalArgumentException e) {
+            return Optional.of(e);
+        }
+    }
+
+    private static KontorException taken(IngressSettings settings, Exception cause) {
+        return new KontorException(
+                Code.HTTP_PORT_TAKEN,
+                "cannot listen on " + settings.host() + ":" + settings.port() + ": "
+                        + Causes.root(cause).getMessage()
+                        + "; stop what uses the port, or choose another one (--port or KONTOR_HTTP_PORT)",
+                cause);
     }
 
     // Whether the store has keys is not known yet.

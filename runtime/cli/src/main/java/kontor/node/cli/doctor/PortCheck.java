@@ -1,10 +1,7 @@
 package kontor.node.cli.doctor;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
+import kontor.ingress.HttpPort;
 import kontor.ingress.IngressSettings;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
@@ -24,13 +21,9 @@ public final class PortCheck {
         if (http.port() == 0) {
             return Diagnosis.ok(NAME, "any free one on " + http.host());
         }
-        try (var socket = new ServerSocket()) {
-            socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(InetAddress.getByName(http.host()), http.port()));
-            return Diagnosis.ok(NAME, address + " is free");
-        } catch (IOException | IllegalArgumentException e) {
-            return taken(http, address, e);
-        }
+        return HttpPort.whyUnavailable(http)
+                .map(failure -> taken(http, address, failure))
+                .orElseGet(() -> Diagnosis.ok(NAME, address + " is free"));
     }
 
     private static Diagnosis taken(IngressSettings http, String address, Exception failure) {
