@@ -19,6 +19,17 @@ export function readNavigation() {
   return { summary: textOf(introduction.children).split(/(?<=\.) /)[0], sections };
 }
 
+/**
+ * Returns how much a page counts in the search. Guides come before the reference. Design documents, and pages that only forward
+ * to others, are not in the index and count 0.
+ */
+export function searchWeight({ sections }, path) {
+  const section = sections.find(({ paths }) => paths.includes(path));
+  if (path.startsWith("docs/internals/") || !section) return path === "README.md" ? 0.5 : 0;
+  if (section.title !== "Reference") return 1;
+  return path.startsWith("docs/") && !path.endsWith("/upgrading.md") ? 0.5 : 0.2;
+}
+
 function addEntry(section, item) {
   const link = item[0].attrGet("href");
   if (!link?.endsWith(".md")) throw new Error(`${INDEX} lists "${textOf(item)}"; write an entry as: - [Title](page.md): Description.`);

@@ -32,7 +32,7 @@ function content(path, rewrite) {
 
 function documentPage(path, rewrite) {
   const { html, headings } = render(read(path), rewrite);
-  return { html, title: headings[0]?.title ?? path, outline: headings.filter(({ tag }) => tag === "h2" || tag === "h3"), searchable: true };
+  return { html, title: headings[0]?.title ?? path, outline: headings.filter(({ tag }) => tag === "h2" || tag === "h3") };
 }
 
 function listing(folder, rewrite) {

@@ -141,6 +141,21 @@ class SiteIT {
                 """);
         try (var shell = Shell.start(folder, VARIABLES)) {
             assertThat(shell.run("node search.mjs " + url + " saga")).contains("/docs/recipes/saga.html");
+            var guides = Map.of(
+                    "timer",
+                    "timers-and-waits",
+                    "signal",
+                    "timers-and-waits",
+                    "cron",
+                    "schedules",
+                    "versioning",
+                    "changes");
+            for (var word : guides.keySet()) {
+                assertThat(shell.run("node search.mjs " + url + " " + word))
+                        .as(word)
+                        .startsWith("/docs/write/" + guides.get(word) + ".html")
+                        .doesNotContain("/internals/");
+            }
             assertThat(shell.run("node search.mjs " + url + " KON-2414")).contains("/docs/errors.html");
             assertThat(shell.run("node search.mjs " + url + " 'API key'")).contains("/docs/access.html");
         }
