@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
+import kontor.node.cli.terminal.Screen;
 import kontor.node.cli.terminal.Text;
 import kontor.node.cli.terminal.TextTable;
 import kontor.node.cli.terminal.TimeFormat;
@@ -25,6 +26,17 @@ final class HistoryCommand extends ListingCommand {
     @Override
     int run(NodeClient client) {
         return list(client, ApiPath.entity(noun, id, "history"), "nothing has happened to it");
+    }
+
+    @Override
+    void printPage(List<JsonNode> items) {
+        var table = table(items);
+        int width = Screen.width();
+        if (table.fits(width)) {
+            table.print(out(), width);
+        } else {
+            items.forEach(item -> HistoryView.lines(item, width).forEach(out()::println));
+        }
     }
 
     @Override

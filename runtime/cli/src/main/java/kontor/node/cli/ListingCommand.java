@@ -43,8 +43,12 @@ abstract class ListingCommand extends NodeCommand {
         if (json()) {
             items.forEach(this::printJson);
         } else if (!items.isEmpty()) {
-            print(table(items));
+            printPage(items);
         }
+    }
+
+    void printPage(List<JsonNode> items) {
+        print(table(items));
     }
 
     /** Formats one page of items. */

@@ -56,6 +56,11 @@ public final class TextTable {
         out.flush();
     }
 
+    /** Returns whether it can be printed in this width without truncating a cell. */
+    public boolean fits(int width) {
+        return IntStream.range(0, heads.size()).map(this::natural).sum() + GAP.length() * (heads.size() - 1) <= width;
+    }
+
     private int[] widths(int width) {
         var widths = IntStream.range(0, heads.size()).map(this::natural).toArray();
         int gaps = GAP.length() * (heads.size() - 1);
