@@ -26,6 +26,7 @@ import picocli.CommandLine.HelpCommand;
         },
         footerHeading = "%nGetting started:%n",
         footer = {
+            "  ./kontor docs tutorial             read how to write a first business",
             "  ./kontor run                       start a node, and leave it running",
             "  ./kontor list                      in another terminal: list the nouns (entity types)",
             "  ./kontor events --follow           watch messages as they arrive",
@@ -35,7 +36,8 @@ import picocli.CommandLine.HelpCommand;
             "Commands that call a node read its address from KONTOR_URL (http://127.0.0.1:8080) and the API key",
             "from KONTOR_KEY. With --json they print JSON instead of tables.",
             "",
-            "In a source checkout, ./kontor also has the commands test, setup, lint, format, docs and bench."
+            "In a source checkout, ./kontor also has the commands test, setup, lint, format and bench,",
+            "and ./kontor docs without a topic builds the manual as a website."
         },
         subcommands = {RunCommand.class, HelpCommand.class},
         synopsisSubcommandLabel = "COMMAND")

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
  * All commands except {@code run}: those that call a running node, and those that work on its data folder.
@@ -63,6 +64,7 @@ public final class Commands {
                 new ClientCommand(),
                 new NewCommand(),
                 new DevCommand(),
+                new DocsCommand(),
                 new CompletionCommand());
     }
 
@@ -94,6 +96,8 @@ public final class Commands {
                         .usageMessage()
                         .parameterListHeading("%n")
                         .optionListHeading("%n"));
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
         var failures = new FailureHandler();
         return line.setExecutionExceptionHandler(failures)
                 .setParameterExceptionHandler(failures)

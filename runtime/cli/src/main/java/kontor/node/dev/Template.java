@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import kontor.files.FileLookup;
 import kontor.node.internal.Folders;
 import kontor.sdk.KontorException;
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class Template {
     /** The entries that a folder may contain and still count as empty. */
     private static final Set<String> HARMLESS = Set.of(".git", ".DS_Store");
+
+    private static final Pattern PITFALLS = Pattern.compile("(?s)\n## Pitfalls\n(.*\n)\n### In operation\n");
 
     private static final String GRADLE_LIBRARY = "    implementation \"kontor:kontor-subscriptions:$kontor\"\n";
     private static final String MAVEN_LIBRARY = """
@@ -126,7 +130,23 @@ public final class Template {
             Files.createDirectories(target.getParent());
             Files.writeString(target, text(file.getValue()));
         }
+        Files.writeString(project.resolve("AGENTS.md"), instructions());
         Folders.copy(installation.repository(), project.resolve(tool.repository()));
+    }
+
+    // The pitfalls come from the manual, so that they are written down once.
+    private String instructions() throws IOException {
+        boolean isGradle = tool == BuildTool.GRADLE;
+        var pitfalls = Manual.of(installation)
+                .flatMap(manual -> manual.find("guarantees").map(manual::text))
+                .map(PITFALLS::matcher)
+                .filter(Matcher::find)
+                .map(found -> found.group(1));
+        return text("AGENTS.md")
+                        .replace("`BUILD ", "`" + tool.command() + " ")
+                        .replace("`PACKAGE`", isGradle ? "`gradle build`" : "`mvn package`")
+                        .replace(" OUTPUT/", isGradle ? " build/libs/" : " target/")
+                + pitfalls.orElse("");
     }
 
     private Map<String, String> files() {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +73,27 @@ class ArchiveIT {
                 .map(component -> component.path("name").asText())
                 .contains("helidon-webserver", "netty-handler", "postgresql", "gson")
                 .doesNotContain("junit-jupiter", "greenmail", "kontor-examples-shop");
+    }
+
+    @Test
+    void theManualIsPrintedFromTheArchive() throws Exception {
+        var kontor = home.resolve("bin/kontor").toString();
+        assertThat(run(List.of(kontor, "docs", "timers"), Map.of())).startsWith("# Timers and waits");
+        assertThat(run(List.of(kontor, "docs", "kon-1202"), Map.of())).startsWith("Code: KON-1202");
+        assertThat(run(List.of(kontor, "docs"), Map.of())).containsSubsequence("START", "tutorial", "WRITE");
+    }
+
+    @Test
+    void aTakenPortGivesOnlyItsMessage() throws Exception {
+        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var command = List.of(home.resolve("bin/kontor").toString(), "run", "--port", "" + taken.getLocalPort());
+            var refused = builder(command, Map.of()).start();
+            assertThat(new String(refused.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines())
+                    .singleElement()
+                    .asString()
+                    .startsWith("KON-1202 cannot listen on 127.0.0.1:" + taken.getLocalPort());
+            assertThat(refused.waitFor()).isEqualTo(1);
+        }
     }
 
     @Test

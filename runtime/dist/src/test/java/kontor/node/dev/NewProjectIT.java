@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -47,6 +48,28 @@ class NewProjectIT {
                     .isEmpty();
         }
         assertThat(project.libraries()).anyMatch(jar -> jar.toString().contains("kontor-subscriptions"));
+    }
+
+    @Test
+    void aCodingAssistantGetsThePitfallsAndTheCommandsOfTheProjectsBuildTool() throws IOException {
+        Template.write(folder.resolve("bikes"), null);
+        Template.write(folder.resolve("boats"), null, BuildTool.GRADLE);
+
+        var text = Files.readString(folder.resolve("bikes/AGENTS.md"));
+        assertThat(text)
+                .contains("`Bikes`", "`mvn test`", "kontor check --business target/bikes-1.0.jar")
+                .contains("### In a rule", "An external call can happen twice.", "### In a test")
+                .doesNotContain("template", "### In operation", ".md");
+        assertThat(folder.resolve("boats/AGENTS.md"))
+                .content()
+                .contains("`gradle test`", "`gradle build`", "build/libs/boats-1.0.jar")
+                .doesNotContain("mvn");
+        var manual = Manual.installed();
+        assertThat(Pattern.compile("`(?:kontor docs )?([a-z]+)`")
+                        .matcher(text.substring(text.indexOf("- Begin with"), text.indexOf("## Test and check")))
+                        .results())
+                .hasSizeGreaterThan(9)
+                .allMatch(topic -> manual.find(topic.group(1)).isPresent());
     }
 
     @Test
