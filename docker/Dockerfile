@@ -1,6 +1,6 @@
 # syntax=docker/dockerfile:1
 # A Kontor node. From the root of the repository:
-#   docker build -f docker/Dockerfile --target kontor -t kontor .     the node; add your business to it, see docs/containers.md
+#   docker build -f docker/Dockerfile --target kontor -t kontor .     the node; add your business to it, see docs/operate/containers.md
 #   docker build -f docker/Dockerfile -t kontor-examples .            the same with the example businesses
 
 # Maven and a JDK 25 to build with; a Debian (glibc: SQLite and the embedding model are native libraries) to run on.

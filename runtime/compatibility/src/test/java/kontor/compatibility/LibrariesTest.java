@@ -42,7 +42,7 @@ class LibrariesTest {
                 .as(
                         "new public types outside the SDK, the client and the package kontor.testkit, which the next release"
                                 + " would make permanent. Make each package-private, or annotate it with @ApiStatus.Internal;"
-                                + " see docs/stability.md#new-types")
+                                + " see docs/reference/stability.md#new-types")
                 .isEmpty();
     }
 

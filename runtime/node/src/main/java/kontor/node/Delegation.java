@@ -12,7 +12,7 @@ import kontor.node.jars.JarLayout;
 
 /**
  * Decides whether a class or resource comes from a release's jars or from the node. The release's wins, except for the
- * JDK and the few packages through which a business and the node talk; see docs/libraries.md.
+ * JDK and the few packages through which a business and the node talk; see docs/add/libraries.md.
  */
 final class Delegation {
     private static final Set<String> JDK = ModuleLayer.boot().modules().stream()

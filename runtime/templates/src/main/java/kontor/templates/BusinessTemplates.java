@@ -21,7 +21,7 @@ import kontor.sdk.spi.Code;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
-/** The templates of the businesses on one class path, of which each gets those of its own jar; see docs/teams.md. */
+/** The templates of the businesses on one class path, of which each gets those of its own jar; see docs/add/teams.md. */
 @ApiStatus.Internal
 public final class BusinessTemplates {
     /** The template with which a business replaces the built-in text of a task's email. */

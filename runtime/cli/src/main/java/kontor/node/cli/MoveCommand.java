@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
             "",
             "All nodes must be stopped, and no rules run during the move. Repeat the command to continue an"
                     + " interrupted move. The source keeps its data, but is marked so that no node starts on it."
-                    + " The configuration files take precedence over environment variables. See docs/move.md."
+                    + " The configuration files take precedence over environment variables. See docs/operate/move.md."
         },
         footer = {"", "Example: ./kontor move --data data --to cluster.conf"})
 final class MoveCommand extends BaseCommand {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A reporting role reads the views of a node, with the grants and the query of docs/reports.md. The node's role may create no schema,
+ * A reporting role reads the views of a node, with the grants and the query of docs/add/reports.md. The node's role may create no schema,
  * and reaches the database through PgBouncer.
  */
 @Tag("slow")
@@ -108,7 +108,7 @@ final class ReportsTest {
 
     private static String sqlOfManual(int number) throws Exception {
         return Pattern.compile("(?s)```sql\n(.*?)```")
-                .matcher(Files.readString(Path.of("../../docs/reports.md")))
+                .matcher(Files.readString(Path.of("../../docs/add/reports.md")))
                 .results()
                 .toList()
                 .get(number)

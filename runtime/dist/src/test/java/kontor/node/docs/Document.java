@@ -36,7 +36,7 @@ record Document(String name, List<String> imports, List<Block> blocks) {
 
     /** Whether it is one of the guides to the building blocks, or a page of their reference. */
     boolean isGuideOrReference() {
-        return name.matches("docs/((write|reference)/.+|(transactions|workflows|testing|changes)\\.md)");
+        return name.matches("docs/((write|reference)/(?!editions).+|transactions\\.md)");
     }
 
     /** The manual with all its subfolders, the guides in the root, and the examples' pages. */

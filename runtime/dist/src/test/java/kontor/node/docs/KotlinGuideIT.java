@@ -12,7 +12,7 @@ class KotlinGuideIT {
     @Test
     void theGuideDoesWhatItSaysAndReloadsLeakNoClassLoader() throws Exception {
         try (var reader = new PageReader(folder)) {
-            reader.beforeInterrupt(new Reloads("src/main/kotlin/tea/Tea.kt")).follow("docs/kotlin.md");
+            reader.beforeInterrupt(new Reloads("src/main/kotlin/tea/Tea.kt")).follow("docs/add/kotlin.md");
         }
     }
 }

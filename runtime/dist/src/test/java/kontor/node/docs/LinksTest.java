@@ -79,7 +79,7 @@ class LinksTest {
         assertThat(Document.all())
                 .extracting(Document::name)
                 .filteredOn(name -> name.matches("docs/(?!internals/|README).+"))
-                .contains("docs/tutorial.md", "docs/recipes/saga.md", "docs/runbooks/dead-disk.md")
+                .contains("docs/start/tutorial.md", "docs/recipes/saga.md", "docs/runbooks/dead-disk.md")
                 .filteredOn(name -> !listed.contains(name) && !FORWARDING.contains(name))
                 .as("pages that docs/README.md does not list")
                 .isEmpty();

@@ -112,15 +112,17 @@ class SiteIT {
         var index = Files.readString(SITE.resolve("llms.txt"));
         assertThat(index).startsWith("# Kontor\n\n> ");
         assertThat(matches(ENTRY_TITLE, index)).containsAll(indexTitles());
-        assertThat(matches(MARKDOWN_LINK, index)).contains("docs/tutorial.md").allMatch(SiteIT::leadsSomewhere);
+        assertThat(matches(MARKDOWN_LINK, index))
+                .contains("docs/start/tutorial.md")
+                .allMatch(SiteIT::leadsSomewhere);
         assertThat(withoutLinkTargets(SITE.resolve("llms-full.txt")))
-                .contains(withoutLinkTargets(Document.root().resolve("docs/tutorial.md")));
+                .contains(withoutLinkTargets(Document.root().resolve("docs/start/tutorial.md")));
     }
 
     @Test
     void everyLinkInTheFullTextAndTheMarkdownCopiesLeadsToAFile() throws IOException {
         var texts = Sources.read(List.of(FOLDER), Pattern.compile(".*(\\.md|llms-full\\.txt)"));
-        assertThat(texts).containsKeys(FOLDER + "/llms-full.txt", FOLDER + "/docs/tutorial.md");
+        assertThat(texts).containsKeys(FOLDER + "/llms-full.txt", FOLDER + "/docs/start/tutorial.md");
         texts.forEach((path, text) -> assertThat(matches(MARKDOWN_LINK, text.replaceAll("(?s)(`+).*?\\1", "")))
                 .as(path)
                 .map(link -> URI.create(path).resolve(link))

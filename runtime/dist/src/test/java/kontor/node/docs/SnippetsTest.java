@@ -29,11 +29,13 @@ class SnippetsTest {
         var documents = Document.all().stream()
                 // Their Java needs libraries, so a PageReader builds it with Maven.
                 .filter(document ->
-                        !List.of("docs/libraries.md", "docs/spring.md").contains(document.name()))
+                        !List.of("docs/add/libraries.md", "docs/add/spring.md").contains(document.name()))
                 .filter(document -> document.blocks().stream()
                         .anyMatch(block -> block.language().equals("java")))
                 .toList();
-        assertThat(documents).extracting(Document::name).contains("README.md", "docs/language.md", "docs/tutorial.md");
+        assertThat(documents)
+                .extracting(Document::name)
+                .contains("README.md", "docs/language.md", "docs/start/tutorial.md");
         return documents.stream().map(document -> DynamicTest.dynamicTest(document.name(), () -> check(document)));
     }
 

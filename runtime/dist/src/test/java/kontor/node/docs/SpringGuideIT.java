@@ -13,7 +13,7 @@ class SpringGuideIT {
     void theGuideDoesWhatItSaysAndReloadsLeakNoClassLoader() throws Exception {
         try (var reader = new PageReader(folder)) {
             reader.beforeInterrupt(new Reloads("src/main/java/books/Books.java"))
-                    .follow("docs/spring.md");
+                    .follow("docs/add/spring.md");
         }
     }
 }

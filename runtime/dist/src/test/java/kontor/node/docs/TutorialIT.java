@@ -12,14 +12,14 @@ class TutorialIT {
     @Test
     void theTutorialDoesWhatItSays() throws Exception {
         try (var reader = new PageReader(folder)) {
-            reader.follow("docs/tutorial.md");
+            reader.follow("docs/start/tutorial.md");
         }
     }
 
     @Test
     void aBusinessWithLibrariesRunsAsTheManualSays() throws Exception {
         try (var reader = new PageReader(folder)) {
-            reader.follow("docs/libraries.md");
+            reader.follow("docs/add/libraries.md");
         }
     }
 }

@@ -134,7 +134,7 @@ class WordsTest {
     }
 
     private static boolean isManual(String path) {
-        return path.endsWith(".md") && !path.matches("docs/(upgrading|stability)\\.md");
+        return path.endsWith(".md") && !path.matches("docs/(upgrading|reference/stability)\\.md");
     }
 
     private static List<String> lines(Predicate<String> isChosen, Predicate<String> isWrong) {

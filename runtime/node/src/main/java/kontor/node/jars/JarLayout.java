@@ -20,7 +20,7 @@ import java.util.zip.ZipFile;
 import kontor.sdk.Business;
 import kontor.sdk.words.Index;
 
-/** The places of a business's declarations and libraries in its jar; see docs/libraries.md. */
+/** The places of a business's declarations and libraries in its jar; see docs/add/libraries.md. */
 public final class JarLayout {
     /** The folder of service files. */
     public static final String SERVICES = "META-INF/services/";

@@ -156,7 +156,7 @@ class GeneratedFilesTest {
                 .filter(DeclaredKey.VARIABLES.asMatchPredicate().negate())
                 .map(String::strip)
                 .collect(Collectors.joining(" "))
-                .replaceAll("docs/([\\w-]+\\.md(#[\\w-]+)?)", "[$1]($1)");
+                .replaceAll("docs/([\\w/-]+\\.md(#[\\w-]+)?)", "[$1]($1)");
     }
 
     private static Stream<String> comments(ConfigValue value) {

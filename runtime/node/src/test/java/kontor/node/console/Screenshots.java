@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the pictures of {@code docs/console.md} from a running node that has played the examples' {@code try.sh}. Not a
+ * Takes the pictures of {@code docs/operate/console.md} from a running node that has played the examples' {@code try.sh}. Not a
  * test; run its main with the node's URL and a folder.
  */
 public final class Screenshots {

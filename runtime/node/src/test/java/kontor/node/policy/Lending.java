@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import kontor.node.access.Caller;
 import kontor.node.change.Sources;
 
-/** A lender's nouns with each kind of reference, as in docs/queries.md. */
+/** A lender's nouns with each kind of reference, as in docs/add/queries.md. */
 public final class Lending {
     static final Sources SOURCES = Sources.of("lending", "Loans")
             .type(

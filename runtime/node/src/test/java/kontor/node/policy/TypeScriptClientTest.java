@@ -37,7 +37,7 @@ class TypeScriptClientTest {
         site = Lending.start(folder, "");
         ClientPackage.write(site.root().get("/layouts?role=clerk").json(), project.resolve("kontor-client"));
         ClientPackage.write(site.root().get("/layouts").json(), project.resolve("everything"));
-        var guide = BLOCK.matcher(Files.readString(Path.of("../../docs/typescript.md")))
+        var guide = BLOCK.matcher(Files.readString(Path.of("../../docs/add/typescript.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

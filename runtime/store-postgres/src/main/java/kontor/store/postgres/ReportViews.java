@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the views for reports, in a schema of their own, in step with the nouns; see docs/reports.md. No failure here stops a release:
+ * Keeps the views for reports, in a schema of their own, in step with the nouns; see docs/add/reports.md. No failure here stops a release:
  * a view that cannot be changed, as during a long report, is tried again until it can.
  */
 final class ReportViews implements AutoCloseable {

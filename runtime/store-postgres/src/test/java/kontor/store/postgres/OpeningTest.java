@@ -168,7 +168,7 @@ final class OpeningTest {
         newRole("caretaker", "CREATEROLE CREATEDB");
 
         runAsCaretaker("postgres.md", "CREATE DATABASE", "postgres");
-        runAsCaretaker("reports.md", "CREATE ROLE", "shop");
+        runAsCaretaker("add/reports.md", "CREATE ROLE", "shop");
 
         try (var store = Schemas.open(
                 PostgresSettings.of(Schemas.url("kontor", Schemas.PASSWORD, port, "shop"), "kontor"), THING)) {

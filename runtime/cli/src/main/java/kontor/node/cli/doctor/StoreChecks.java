@@ -66,7 +66,7 @@ final class StoreChecks {
             return checks;
         } catch (KontorException e) {
             return Code.STORE_MOVED.is(e.code()) || Code.STORE_HALF_FILLED.is(e.code())
-                    ? List.of(Diagnosis.failed("store", e.toString(), "see docs/move.md"))
+                    ? List.of(Diagnosis.failed("store", e.toString(), "see docs/operate/move.md"))
                     : configured.explain(e);
         }
     }

@@ -33,7 +33,7 @@ public final class StripeChecks {
         checks.add(Diagnosis.skipped(
                 "paying on the page",
                 "it needs a person",
-                "Pay a link with each method that you offer; see docs/checkout.md#go-live."));
+                "Pay a link with each method that you offer; see docs/add/checkout.md#go-live."));
         checks.add(Diagnosis.skipped("Stripe Connect", "a seller's onboarding needs a person", ""));
         return checks;
     }
