@@ -2,6 +2,7 @@
 
 import { posix } from "node:path";
 import { escape, highlight, render } from "./markdown.js";
+import { INDEX, readNavigation } from "./navigation.js";
 import { addressOf, exists, filesIn, isFolder, isImage, isMarkdown, read, relative, resolve } from "./repository.js";
 
 /** Returns the pages, and the images that they refer to. */
@@ -32,7 +33,12 @@ function content(path, rewrite) {
 
 function documentPage(path, rewrite) {
   const { html, headings } = render(read(path), rewrite);
-  return { html, title: headings[0]?.title ?? path, outline: headings.filter(({ tag }) => tag === "h2" || tag === "h3"), searchable: true };
+  return { html, title: headings[0]?.title ?? path, outline: headings.filter(({ tag }) => tag === "h2" || tag === "h3"), searchable: !forwards(path) };
+}
+
+/** Whether a page only serves old links. Such pages lie directly in docs/, and the index does not list them. */
+function forwards(path) {
+  return posix.dirname(path) === "docs" && path !== INDEX && !readNavigation().sections.some(({ paths }) => paths.includes(path));
 }
 
 function listing(folder, rewrite) {

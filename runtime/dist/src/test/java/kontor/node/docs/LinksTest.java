@@ -33,8 +33,17 @@ class LinksTest {
 
     private static final Pattern INDEX_ENTRY = Pattern.compile("(?m)^- \\[[^]]+]\\(([^)]+)\\)");
     /** Pages that only tell the reader of an old link where its content is now. */
-    private static final Set<String> FORWARDING =
-            Set.of("docs/after-restore.md", "docs/backup-places.md", "docs/bench.md", "docs/operations.md");
+    private static final Set<String> FORWARDING = Set.of(
+            "docs/after-restore.md",
+            "docs/backup-places.md",
+            "docs/bench.md",
+            "docs/containers.md",
+            "docs/customers.md",
+            "docs/libraries.md",
+            "docs/models.md",
+            "docs/move.md",
+            "docs/operations.md",
+            "docs/reports.md");
 
     @TempDir
     Path folder;

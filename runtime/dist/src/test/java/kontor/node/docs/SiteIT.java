@@ -86,6 +86,13 @@ class SiteIT {
     }
 
     @Test
+    void aPageThatOnlyForwardsIsLeftOutOfTheSearch() {
+        assertThat(FILES.get("docs/add/models.html")).contains("data-pagefind-body");
+        assertThat(FILES.get("docs/backup.html")).contains("data-pagefind-body");
+        assertThat(FILES.get("docs/models.html")).contains("add/models.html").doesNotContain("data-pagefind-body");
+    }
+
+    @Test
     void aLinkedSourceFileIsShownAsEscapedText() {
         assertThat(FILES.get("conf/kontor.conf.html")).contains("&lt;name&gt;").doesNotContain("<name>");
         assertThat(FILES.get("business-examples/saas/src/main/java/kontor/examples/saas/AcmeAnalytics.java.html"))
