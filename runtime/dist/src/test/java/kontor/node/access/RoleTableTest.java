@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The table of roles and calls in docs/operate/security.md. The console's cells are in {@code ConsoleRolesTest}. */
+/** The table of roles and calls in docs/reference/access.md. The console's cells are in {@code ConsoleRolesTest}. */
 @UsesOffice
 @Tag("slow")
 class RoleTableTest {

@@ -36,7 +36,8 @@ record Document(String name, List<String> imports, List<Block> blocks) {
 
     /** Whether it is one of the guides to the building blocks, or a page of their reference. */
     boolean isGuideOrReference() {
-        return name.matches("docs/((write|reference)/(?!editions).+|transactions\\.md)");
+        return name.matches(
+                "docs/((write|reference)/(?!editions).+|(transactions|payments|personal-data|webhooks|add/(agents|checkout|subscriptions))\\.md)");
     }
 
     /** The manual with all its subfolders, the guides in the root, and the examples' pages. */

@@ -32,7 +32,7 @@ public final class Office implements AutoCloseable {
     private final Map<String, Caller> byRoles = new ConcurrentHashMap<>();
     private final TestNode node;
 
-    /** A cell of the table in docs/operate/security.md. */
+    /** A cell of the table in docs/reference/access.md. */
     public record Cell(String call, String needs, String role, boolean allowed) {}
 
     /** Injects the office into test constructors. */
@@ -100,7 +100,7 @@ public final class Office implements AutoCloseable {
     }
 
     public static List<Cell> table() throws IOException {
-        var rows = Files.readAllLines(DOCS.resolve("operate/security.md")).stream()
+        var rows = Files.readAllLines(DOCS.resolve("reference/access.md")).stream()
                 .dropWhile(line -> !line.startsWith("| call |"))
                 .takeWhile(line -> line.startsWith("|"))
                 .map(line -> Stream.of(line.substring(1).split("\\|", -1))

@@ -18,7 +18,7 @@ import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Sign-in, and the table of roles and calls of docs/operate/security.md, in a real browser. */
+/** Sign-in, and the table of roles and calls of docs/reference/access.md, in a real browser. */
 @UsesConsole
 @UsesOffice
 @Tag("slow")

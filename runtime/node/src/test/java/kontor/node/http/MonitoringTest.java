@@ -238,7 +238,7 @@ class MonitoringTest {
 
     @Test
     void everyMetricIsDocumentedAndEveryDocumentedMetricIsExported() {
-        var page = read("docs/monitoring.md");
+        var page = read("docs/reference/metrics.md");
         var section = page.substring(page.indexOf("\n## Metrics\n"));
         section = section.substring(0, section.indexOf("\n## ", 1));
         var documented = Pattern.compile("`(kontor_[a-z_]+)`")
