@@ -19,7 +19,8 @@ class ReadmeIT {
     void aNodeStartsTakesAnEventAndReplaysItsEntity() throws IOException {
         var port = Integer.toString(FreePorts.one());
         var block = Document.read("README.md").blocks().getFirst();
-        var commands = block.text().replace("8080", port).lines().toList();
+        var commands =
+                block.text().replace("8080", port).replace("\\\n", "").lines().toList();
         assertThat(commands).hasSize(3);
 
         try (var _ = Terminal.run(commands.get(0), Document.root(), variables(port));
