@@ -89,7 +89,7 @@ class SiteIT {
     void aPageThatOnlyForwardsIsLeftOutOfTheSearch() {
         assertThat(FILES.get("docs/add/models.html")).contains("data-pagefind-body");
         assertThat(FILES.get("docs/backup.html")).contains("data-pagefind-body");
-        assertThat(FILES.get("docs/add/models.html")).contains("add/models.html").doesNotContain("data-pagefind-body");
+        assertThat(FILES.get("docs/models.html")).contains("add/models.html").doesNotContain("data-pagefind-body");
     }
 
     @Test
