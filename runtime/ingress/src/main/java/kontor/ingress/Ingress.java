@@ -376,6 +376,7 @@ public final class Ingress implements AutoCloseable {
         if (deployed.foresight() != null) {
             routes.addAll(new WhatIfRoutes(context, deployed.foresight()).routes());
         }
+        routes.add(new RelatedRoute(context, deployed.foresight()).route());
         var policy = authenticator.serve(deployed);
         routes.addAll(new KeysRoutes(context, authenticator, policy).routes());
         routes.addAll(new SignInRoutes(context, authenticator.keys(), authenticator.policies(), provider).routes());
@@ -405,7 +406,6 @@ public final class Ingress implements AutoCloseable {
         routes.add(new SharedStreamRoute(liveRoutes, routes, guard::countAgain).route());
         routes.add(new LayoutsRoute(context, authenticator).route());
         routes.add(new FindRoute(context).route());
-        routes.add(new RelatedRoute(context).route());
         return routes;
     }
 

@@ -24,7 +24,7 @@ export function Entity({ noun, id, linked }) {
   const { data: layout } = useLayout(noun);
   const { data: now, error, reload } = useLoad((signal) => get(path, {}, signal).catch(gone), [path], EVERY);
   const { events, error: lost, first, earlier } = useHistory(path, now?.version || 0);
-  const { data: related, error: unrelated, reload: relate } = useRelated(noun, id, now?.version);
+  const { data: related, error: unrelated, reload: relate, widen } = useRelated(noun, id, now?.version);
   const last = events.length ? events[events.length - 1].version : 0;
   const at = version ?? last;
   const loaded = events.find((one) => one.version === at);
@@ -90,7 +90,7 @@ export function Entity({ noun, id, linked }) {
         h("h2", null, at === last ? "State now" : `State at version ${at}`),
         then?.state ? h(Fields, { layout, state: then.state, before: event && event.version > 1 ? before?.state : null }) : h("p", { class: "faint" }, then?.detail || "No state."),
         then?.asWritten ? [h("h2", null, "As it was written"), h("p", { class: "faint" }, "The record has changed since."), h(Json, { value: then.asWritten })] : null,
-        related ? h(Scheduled, { noun, row: now, related }) : null,
+        related ? h(Scheduled, { noun, row: now, related, widen }) : null,
         related && may("everything") ? h(Next, { noun, id }) : null,
         related ? h(Related, { related }) : null,
       ),

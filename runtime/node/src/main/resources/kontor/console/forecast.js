@@ -67,7 +67,7 @@ function Effects({ noun, id }) {
   if (status) return status;
   const rows = report.next.map((one, key) => ({ key, cells: [h(Time, { at: one.at }), [h("div", null, `${one.kind}: ${one.what}`), h("a", { href: link.runs(one.rule) }, one.rule)]] }));
   return [
-    h(Table, { columns: [{ title: "When" }, { title: "Effect" }], rows, empty: `Nothing in the next ${DAYS_OF_ENTITY} days, unless a message arrives.` }),
+    h(Table, { columns: [{ title: "When" }, { title: "Effect" }], rows, empty: report.notes.length ? `Nothing was found for the next ${DAYS_OF_ENTITY} days.` : `Nothing in the next ${DAYS_OF_ENTITY} days, unless a message arrives.` }),
     h(Caveats, { report }),
   ];
 }

@@ -1,6 +1,7 @@
 // The rows that belong to an entity, and what is scheduled for it and for them.
 
-import { useEffect, useRef } from "./lib/hooks.js";
+import { useEffect, useRef, useState } from "./lib/hooks.js";
+import { may } from "./access.js";
 import { encode, get } from "./api.js";
 import { runLink } from "./events.js";
 import { isNumber } from "./exact.js";
@@ -9,18 +10,22 @@ import { millis } from "./entered.js";
 import { State, Table, Time, h, hasEnded, link, short, useLoad } from "./ui.js";
 
 const EVERY = 5000;
-const MOST_SCHEDULED = 20;
+const EVERY_IF_WIDER = 60000;
+const FIRST_LIMIT = 10;
+const LAST_LIMIT = 1000;
 const DATE = /^\d{4}-\d\d-\d\d(T\d\d:\d\d|$)/;
 
-/** Loads /related, and again at once when the entity has changed. */
+/** Loads /related, and again at once when the entity has changed. `widen` asks for more rows, or for all delayed messages. */
 export function useRelated(noun, id, version) {
   const exists = useRef(false);
   exists.current = Boolean(version);
-  const loaded = useLoad((signal) => (exists.current ? get(`/related/${encode(noun)}/${encode(id)}`, {}, signal) : Promise.resolve(null)), [noun, id], EVERY);
+  const [wider, setWider] = useState(null);
+  const load = (signal) => get(`/related/${encode(noun)}/${encode(id)}`, wider ?? {}, signal).then((data) => ({ ...data, asked: { limit: FIRST_LIMIT, ...wider } }));
+  const loaded = useLoad((signal) => (exists.current ? load(signal) : Promise.resolve(null)), [noun, id, wider], wider ? EVERY_IF_WIDER : EVERY);
   useEffect(() => {
     if (version) loaded.reload();
   }, [version]);
-  return loaded;
+  return { ...loaded, widen: (more) => setWider({ ...wider, ...more }) };
 }
 
 /** Each related row once, as {noun, row, origin}: a row may refer to the entity in several fields. */
@@ -61,20 +66,31 @@ function datesAhead({ noun, row }) {
     .map(([field, at]) => ({ at, what: [field, " of ", h("a", { href: link.entity(noun, row.id) }, `${noun} ${short(row.id, 40)}`)] }));
 }
 
-/** What is known without a forecast: the open runs, and the dates in the rows that are still to come. */
-export function Scheduled({ noun, row, related }) {
+function Gaps({ related: { gaps, more, readable, asked }, hasMore, widen }) {
+  const reasons = readable ? [...gaps, "Only the runs and messages that your roles may read are included."] : gaps;
+  const buttons = [
+    (more || hasMore) && asked.limit < LAST_LIMIT ? h("button", { onClick: () => widen({ limit: asked.limit * 10 }) }, "Load more") : null,
+    may("runs") && !asked.delayed ? h("button", { onClick: () => widen({ delayed: true }) }, "Search all delayed messages") : null,
+  ].filter(Boolean);
+  return h("div", { class: "gaps" }, reasons.length ? h("p", { class: "faint" }, reasons.join(" ")) : null, buttons.length ? h("p", null, buttons.map((button) => [button, " "])) : null);
+}
+
+/** What is known without a forecast: the open runs, the delayed messages, and the dates in the rows that are still to come. */
+export function Scheduled({ noun, row, related, widen }) {
   const open = related.runs
     .filter((run) => !hasEnded(run.state))
     .map((run) => ({ at: run.wakeAt, what: [runLink(related.readable, run.rule, run.id, run.rule), " ", h(State, { state: run.state })] }));
+  const delayed = related.delayed.map(({ due, type, rule, run }) => ({ at: due, what: [`${type}, sent by `, runLink(related.readable, rule, run, rule)] }));
   const time = ({ at }) => (at ? millis(at) : Number.MAX_SAFE_INTEGER);
-  const all = [...open, ...[{ noun, row }, ...relatedRows(related)].flatMap(datesAhead)].sort((a, b) => time(a) - time(b));
-  if (!all.length) return null;
+  const all = [...open, ...delayed, ...[{ noun, row }, ...relatedRows(related)].flatMap(datesAhead)].sort((a, b) => time(a) - time(b));
   const when = (at) => (at?.includes("T") === false ? at : h(Time, { at }));
-  const rows = all.slice(0, MOST_SCHEDULED).map(({ at, what }, key) => ({ key, cells: [when(at), what] }));
+  const rows = all.slice(0, 2 * related.asked.limit).map(({ at, what }, key) => ({ key, cells: [when(at), what] }));
+  const hasMore = all.length > rows.length;
   return h(
     "div",
     { class: "scheduled" },
     h("h2", null, "Scheduled"),
-    h(Table, { columns: [{ title: "When" }, { title: "What" }], rows, caption: all.length > rows.length ? `The first ${rows.length} of ${all.length}` : null }),
+    rows.length ? h(Table, { columns: [{ title: "When" }, { title: "What" }], rows, caption: hasMore ? `The first ${rows.length} of ${all.length}` : null }) : h("p", { class: "faint" }, "Nothing was found."),
+    h(Gaps, { related, hasMore, widen }),
   );
 }

@@ -113,6 +113,9 @@ public record Parameter(String in, String schema, String description) {
             Map.entry(
                     "forecast:noun",
                     new Parameter("query", "string", "The subject's noun, to include the work of its related rows")),
+            Map.entry(
+                    "related:limit", new Parameter("query", "integer", "Rows of each field: 1 to 1000, 10 by default")),
+            Map.entry("related:delayed", new Parameter("query", "boolean", "Search all delayed messages of the store")),
             Map.entry("find:text", new Parameter("query", "string", "An id, a unique value or a mail address")),
             Map.entry("entity", new Parameter("query", "string", "The entity's id")),
             Map.entry("past:at", new Parameter("query", "string", "The time, in RFC 3339; the present by default")),

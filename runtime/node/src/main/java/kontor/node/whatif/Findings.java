@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
+import kontor.kernel.run.DelayedSend;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.shard.EachPage;
 import kontor.node.whatif.BacktestReport.Difference;
@@ -96,9 +97,8 @@ final class Findings {
 
     private void notePending(String rule, Step step) {
         var request = step.request();
-        boolean isDelayed = step.kind() == StepKind.SEND
-                && request.size() == 2
-                && request.path("data").isObject();
+        boolean isDelayed =
+                step.kind() == StepKind.SEND && DelayedSend.of(request).isPresent();
         var due = request.path(isDelayed ? "at" : "until").asText();
         if ((isDelayed || step.waits()) && due.matches("\\d{4}-.*T.*Z")) {
             pending.merge(

@@ -11,6 +11,8 @@ import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Page;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import kontor.node.access.Caller;
 import kontor.node.console.Browser.Window;
 import kontor.node.http.Helpdesk;
@@ -151,6 +153,29 @@ class ConsoleSupportTest {
             assertThat(page.locator(".related")).containsText("Delivery by to");
             screenshot(page, "8-subscription");
             assertThat(page.locator(".scheduled")).containsText("periodEnd of SubscriptionAccount");
+        }
+    }
+
+    @Test
+    void scheduledSaysWhatItHasLeftOutAndLoadsIt() {
+        desk.member("c-3", "cy@example.com", "Cy");
+        var newer = IntStream.range(0, 10)
+                .mapToObj("{'id':'new-%d','member':'c-3','plan':'white'}"::formatted)
+                .collect(Collectors.joining(",", "{'rows':[", "]}"));
+        desk.root().post("/import/Membership/no-rules", newer);
+        desk.create("Review", "'id':'r-3','author':'c-3'");
+        desk.root().post("/verbs/Customer.greet", "{'id':'c-3','text':'Hi'}", "Prefer", "wait=10");
+        try (var window = open(desk.root())) {
+            var page = window.go("db/Customer/c-3");
+            var scheduled = page.locator(".scheduled");
+            assertThat(scheduled).containsText("Email.send, sent by TeaClub.greet");
+            assertThat(scheduled).containsText("the newest 10 rows of Membership.member");
+            screenshot(page, "9-left-out");
+            button(page, "Load more").click();
+            assertThat(scheduled).containsText("TeaClub.bill sleeping");
+            button(page, "Search all delayed messages").click();
+            assertThat(scheduled).containsText("Customer.ban, sent by TeaClub.moderate");
+            assertThat(scheduled.locator("button")).hasCount(0);
         }
     }
 

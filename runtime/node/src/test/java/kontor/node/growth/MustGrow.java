@@ -10,7 +10,10 @@ enum MustGrow {
     NO_INDEX("All", "A condition or an order that no index covers", "The store has to look at each row."),
     WHOLE("All", "`/verify`, and an entity's `/replay`", "They check every event."),
     NOUNS("Embedded, PostgreSQL", "`/db`", "It counts the rows of every noun."),
-    FORECAST("All", "`/forecast`", "It reads all open runs, because any of them may affect the result."),
+    FORECAST(
+            "All",
+            "`/forecast`, and `/related` with `delayed=true`",
+            "They read all open runs or delayed messages, because any of them may affect the result."),
     RUN_FILTERS(
             "All",
             "`/runs` by `release`, `error`, `own` or period, or by `rule` for completed runs",

@@ -53,7 +53,15 @@ public record Helpdesk(TestNode node, Caller root) implements AutoCloseable {
                                 sleep(days(2));
                             }
                         });
-                        final Rule greet = on($.Customer.greet, greeting -> {});
+                        final Rule greet = on($.Customer.greet, greeting -> {
+                            var mail = Mail.text(db.get($.Customer, greeting.id()).email(), greeting.text(), "Hello.");
+                            send($.Email.send, mail, in(days(1)));
+                            send($.Customer.ban, new Customer.Ban(greeting.id()), in(days(3)));
+                            send($.Customer.ban, new Customer.Ban("somebody"), in(days(3)));
+                        });
+                        final Rule moderate = on($.Review.created, review -> {
+                            send($.Customer.ban, new Customer.Ban(review.author().id()), in(days(5)));
+                        });
                         final Rule ban = on($.Customer.ban, ban -> {});
                         final Rule pause = on($.Membership.pause, pause -> {});
                     }

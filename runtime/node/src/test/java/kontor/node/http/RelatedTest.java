@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -20,6 +21,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** {@code /find} and {@code /related}. The tests take turns, because one counts the store's work. */
 @Execution(ExecutionMode.SAME_THREAD)
 class RelatedTest {
+    private static final String DELIVERY =
+            "'id':'x%1$d','channel':'email','to':'x%1$d@example.com','body':'','state':'sent','attempts':1";
+
     private static StepCounter counter;
     private static Helpdesk desk;
     private static Caller root;
@@ -112,6 +116,80 @@ class RelatedTest {
     }
 
     @Test
+    void theRunOfAnOlderRowIsSaidToBeLeftOutUntilMoreAreAskedForAndIsInTheForecast() {
+        desk.member("old", "old@example.com", "Old");
+        fill("Membership", 0, 10, "'id':'new-%d','member':'old','plan':'white'"::formatted);
+        var first = read(root, "/related/Customer/old");
+        assertThat(each(first.path("runs"), "state")).doesNotContain("sleeping");
+        assertThat(first.path("gaps").toString()).contains("newest 10 rows of Membership.member");
+        assertThat(first.path("more").asBoolean()).isTrue();
+
+        var all = read(root, "/related/Customer/old?limit=100");
+        assertThat(each(all.path("runs"), "state")).contains("sleeping");
+        assertThat(all.path("gaps").toString()).doesNotContain("Membership");
+        assertThat(all.path("more").asBoolean()).isFalse();
+
+        var forecast = new AtomicReference<JsonNode>();
+        Caller.await(() -> forecast.updateAndGet(_ ->
+                        root.get("/forecast?days=3&noun=Customer&subject=old").json())
+                .has("next"));
+        assertThat(forecast.get().path("next").toString()).contains("Invoice");
+        assertThat(forecast.get().path("notes").toString()).contains("Review.author");
+    }
+
+    @Test
+    void runsBeyondTheLimitAreSaidToBeLeftOut() {
+        desk.create("Customer", "'id':'busy','email':'busy@example.com','name':'Busy'");
+        for (int i = 0; i < 3; i++) {
+            root.post("/verbs/Customer.ban", "{'id':'busy'}", "Prefer", "wait=10");
+        }
+        assertThat(read(root, "/related/Customer/busy?limit=1").path("gaps").toString())
+                .contains("Older runs that have ended");
+        assertThat(read(root, "/related/Customer/busy").path("gaps").toString()).doesNotContain("Older runs");
+    }
+
+    @Test
+    void aCustomerHasTheDelayedMessagesAboutThemThatTheCallerMayRead() {
+        desk.create("Customer", "'id':'dee','email':'dee@example.com','name':'Dee'");
+        desk.create("Parcel", "'id':'dee','customerId':'nobody'");
+        root.post("/verbs/Customer.greet", "{'id':'dee','text':'Hi'}", "Prefer", "wait=10");
+        var business = "read:business:TeaClub";
+        for (var query : List.of("", "?delayed=true")) {
+            var path = "/related/Customer/dee" + query;
+            assertThat(delayed(root, path)).containsExactly("Email.send", "Customer.ban");
+            assertThat(delayed(desk.with("read:Customer", business), path)).containsExactly("Customer.ban");
+            assertThat(delayed(desk.with("read:Customer"), path)).isEmpty();
+            assertThat(delayed(root, "/related/Parcel/dee" + query)).isEmpty();
+        }
+    }
+
+    @Test
+    void aDelayedMessageOfAnUnrelatedRunIsFoundByASearchOfAll() {
+        Caller.await(() -> !delayed(root, "/related/Customer/ada?delayed=true").isEmpty());
+        var all = read(root, "/related/Customer/ada?delayed=true");
+        assertThat(each(all.path("delayed"), "rule")).containsExactly("TeaClub.moderate");
+        assertThat(all.path("gaps").toString()).doesNotContain("Delayed messages");
+        assertThat(read(root, "/related/Customer/ada").path("gaps").toString()).contains("Delayed messages");
+    }
+
+    private static List<String> delayed(Caller caller, String path) {
+        return each(read(caller, path).path("delayed"), "type");
+    }
+
+    @Test
+    void aMailIsFoundBehindThoseToOthersUntilItsRecipientIsForgotten() {
+        desk.member("liv", "Liv@example.com", "Liv");
+        fill("Delivery", 5_000, 5_201, DELIVERY::formatted);
+        var clerk = desk.with("read:Customer", "read:Membership", "read:Delivery");
+        assertThat(read(clerk, "/related/Customer/liv").toString()).contains("Your tea is on its way");
+
+        assertThat(root.post("/db/Customer/liv/forget", "").status()).isEqualTo(204);
+        assertThat(read(root, "/related/Customer/liv").toString())
+                .doesNotContainIgnoringCase("liv@example.com")
+                .doesNotContain("Your tea is on its way");
+    }
+
+    @Test
     void anEntityWithTheSameIdHasNeitherTheInvoicesNorTheRunsOfACustomer() {
         desk.member("42", "max@example.com", "Max");
         desk.create("Supplier", "'id':'42','email':'leaves@example.com'");
@@ -166,8 +244,7 @@ class RelatedTest {
         grow(1_250, 2_500);
         // A scan of one table would take at least twice as many steps more.
         assertThat(leastSteps()).isLessThan(small + 1_250L * StepCounter.RESOLUTION / 2);
-        assertThat(read(root, "/related/Customer/ada").path("notes").toString())
-                .contains("only the latest 200 deliveries");
+        assertThat(read(root, "/related/Customer/ada").path("notes").toString()).contains("the latest 200 deliveries");
     }
 
     private static void grow(int from, int to) {
@@ -175,12 +252,7 @@ class RelatedTest {
             fill("Parcel", start, start + 250, "'id':'x%1$d','customerId':'x%1$d'"::formatted);
             fill("Review", start, start + 250, "'id':'x%1$d','author':'x%1$d'"::formatted);
             fill("Supplier", start, start + 250, "'id':'x%1$d','email':'x%1$d@example.com'"::formatted);
-            fill(
-                    "Delivery",
-                    start,
-                    start + 250,
-                    "'id':'x%1$d','channel':'email','to':'x%1$d@example.com','body':'','state':'sent','attempts':1"
-                            ::formatted);
+            fill("Delivery", start, start + 250, DELIVERY::formatted);
         }
     }
 

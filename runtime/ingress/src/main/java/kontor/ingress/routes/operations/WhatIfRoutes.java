@@ -1,5 +1,6 @@
 package kontor.ingress.routes.operations;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -9,6 +10,7 @@ import kontor.ingress.Foresight;
 import kontor.ingress.bodies.Bodies.AnyObject;
 import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
+import kontor.ingress.http.QueryString;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
@@ -116,13 +118,20 @@ public final class WhatIfRoutes {
                     Code.INVALID_PARAMETER, "noun is given without subject; add the entity's id as subject");
         }
         var related = noun == null || subject == null
-                ? Set.<String>of()
-                : RelatedRows.of(context, call, context.noun(noun), subject).subjects();
-        return switch (foresight.forecast(
-                Objects.requireNonNullElse(call.query().number("days", 1), DAYS), subject, related)) {
-            case Foresight.Answer.Ready(var report) -> Reply.json(200, report);
+                ? null
+                : RelatedRows.of(context, call, context.noun(noun), subject, QueryString.MAX_LIMIT);
+        long days = Objects.requireNonNullElse(call.query().number("days", 1), DAYS);
+        return switch (foresight.forecast(days, subject, related == null ? Set.of() : related.subjects())) {
+            case Foresight.Answer.Ready(var report) ->
+                Reply.json(200, related == null ? report : withNotes(report, related.missingWork()));
             case Foresight.Answer.Working(var progress) -> Reply.json(202, new Working(progress));
         };
+    }
+
+    private static JsonNode withNotes(JsonNode report, List<String> notes) {
+        JsonNode copy = report.deepCopy();
+        notes.forEach(copy.withArrayProperty("notes")::add);
+        return copy;
     }
 
     private Object log(Call call) {

@@ -1,12 +1,12 @@
 package kontor.ingress.routes.support;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import kontor.ingress.Foresight;
 import kontor.ingress.bodies.ModelBodies.Row;
 import kontor.ingress.bodies.Omitted;
 import kontor.ingress.bodies.Schema;
@@ -25,10 +25,11 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.Futures;
+import kontor.kernel.run.RunRecord;
 import org.jspecify.annotations.Nullable;
 
 /** {@code GET /related/{noun}/{id}}: all that an entity's page shows beyond its own state and history. */
-public record RelatedRoute(ApiContext context) {
+public record RelatedRoute(ApiContext context, @Nullable Foresight foresight) {
     private static final Set<String> MONEY = Set.of("Invoice", "Payment", "Refund");
 
     /** How many built-in rules are followed back to the business's own. */
@@ -38,8 +39,15 @@ public record RelatedRoute(ApiContext context) {
     record Related(
             List<Group> groups,
             List<RelatedRuns.Run> runs,
+            List<RelatedMessages.Delayed> delayed,
             List<EntityVerbs.Form> verbs,
             @Schema("What was not searched, and why") List<String> notes,
+
+            @Schema("Why runs or delayed messages may be missing")
+            List<String> gaps,
+
+            @Schema("Whether a higher limit would close a gap")
+            boolean more,
 
             @Schema("Absent if the caller may read everything") @Omitted @Nullable
             Openable readable) {}
@@ -75,33 +83,50 @@ public record RelatedRoute(ApiContext context) {
                         "/related/{noun}/{id}",
                         "The rows, runs and verbs that belong to an entity",
                         Related.class,
-                        this::answer)
+                        this::answer,
+                        "related:limit",
+                        "related:delayed")
                 .needs((rights, noun) -> RequiredAccess.READ_ROWS.missing(rights, noun));
     }
 
     private Reply answer(Call call) {
         var noun = context.noun(call.variable("noun"));
-        var related = RelatedRows.of(context, call, noun, call.variable("id"));
-        var notes = new ArrayList<>(related.notes());
+        int limit = call.query().text("limit") == null
+                ? RelatedRows.MOST_ROWS
+                : call.query().limit();
+        var related = RelatedRows.of(context, call, noun, call.variable("id"), limit);
+        var sends = new SendSteps(context.store());
+        related.readEncryptedMails(sends);
         var seesRuns = RequiredAccess.SEE_SOME_BUSINESS.isMetBy(call.rights(), "");
-        var isIndexed = context.store().indexesSubjects();
-        if (seesRuns && !isIndexed) {
-            notes.add("Runs were not searched: this store has no index of subjects.");
-        }
+        var runs = new RelatedRuns(context, call, related);
+        var records = seesRuns ? runs.read() : List.<RunRecord>of();
+        var listed = runs.listed(records);
+        var delayed = seesRuns
+                ? delayed(call, new RelatedMessages(context, call, related, records), sends)
+                : List.<RelatedMessages.Delayed>of();
         return Reply.json(
                 200,
                 new Related(
                         related.groups().stream()
                                 .map(group -> view(call, group))
                                 .toList(),
-                        seesRuns && isIndexed ? new RelatedRuns(context, call, related).read() : List.of(),
+                        listed,
+                        delayed,
                         new EntityVerbs(context.model(), call.rights(), noun, related.entity())
                                 .forms().stream()
                                         .filter(form ->
                                                 new PolicySender(context, call).mayName(form.verb(), form.given()))
                                         .toList(),
-                        notes,
+                        related.notes(),
+                        related.gaps().reasons(),
+                        related.gaps().isLimited(),
                         call.rights().hasAll(Permission.Operation.READ) ? null : readable(call)));
+    }
+
+    private List<RelatedMessages.Delayed> delayed(Call call, RelatedMessages messages, SendSteps sends) {
+        return foresight != null && call.query().isTrue("delayed")
+                ? messages.ofStore(foresight.past())
+                : messages.ofRuns(sends);
     }
 
     private Group view(Call call, RelatedRows.Group group) {

@@ -1,5 +1,6 @@
 package kontor.ingress.routes.support;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -13,55 +14,57 @@ import java.util.stream.Stream;
 import kontor.ingress.http.Call;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.BuiltIns;
-import kontor.ingress.routes.VisibleRows;
 import kontor.ingress.routes.references.ReferenceField;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.EntityRow;
-import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
-import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
 import kontor.sdk.MailAddress;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The newest rows that belong to one entity, as far as a caller may read them: those that refer to it, those that have it as their account
  * or recipient, and the refunds and disputes of those payments. A field without an index is named in a note, and is not read.
  */
 public final class RelatedRows {
+    /** The default limit on the rows of one field. */
     static final int MOST_ROWS = 10;
 
-    /** The number of deliveries that are looked at if their recipients are encrypted. */
-    private static final int LATEST_MAILS = 200;
+    private static final Source MAILS = new Source("Delivery", "to");
 
     private final ApiContext context;
     private final Call call;
     private final NounModel noun;
     private final EntityRow entity;
+    private final int limit;
+    private final Gaps gaps = new Gaps();
     private final List<Group> groups = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final Set<String> accounts = new LinkedHashSet<>();
     private final Set<String> addresses = new LinkedHashSet<>();
+    private @Nullable Lookup encryptedMails;
 
     /** The rows of a noun with one of some values in a field; {@code more} if there are older ones. */
     record Group(NounModel noun, String field, Set<String> values, List<EntityRow> rows, boolean more) {}
 
     private record Source(String noun, String field) {}
 
-    private RelatedRows(ApiContext context, Call call, NounModel noun, EntityRow entity) {
+    private RelatedRows(ApiContext context, Call call, NounModel noun, EntityRow entity, int limit) {
         this.context = context;
         this.call = call;
         this.noun = noun;
         this.entity = entity;
+        this.limit = limit;
     }
 
-    /** Reads them. Refused with KON-1404 if the caller can see no such entity; a deleted one still has its rows. */
-    public static RelatedRows of(ApiContext context, Call call, NounModel noun, String id) {
+    /** Reads up to {@code limit} for each field. Refused with KON-1404 if the caller can see no such entity; a deleted one still has its rows. */
+    public static RelatedRows of(ApiContext context, Call call, NounModel noun, String id, int limit) {
         var state = context.rows(call, noun).entity(id);
         if (state.version() == 0) {
             throw new KontorException(Code.NOT_FOUND, "there is no " + noun.name() + " '" + id + "'");
         }
-        var related = new RelatedRows(context, call, noun, new EntityRow(id, state));
+        var related = new RelatedRows(context, call, noun, new EntityRow(id, state), limit);
         related.readAll();
         return related;
     }
@@ -175,33 +178,41 @@ public final class RelatedRows {
         }
         var obstacle = lookup.obstacle(source.field);
         if (obstacle == null) {
-            var page = lookup.newest(source.field, values, MOST_ROWS + 1);
+            var page = lookup.newest(source.field, values, limit + 1);
             keep(other, source.field, values, page.items(), page.cursor() != null);
-        } else if (source.equals(new Source("Delivery", "to"))) {
-            readLatestMails(lookup.rows(), values);
+        } else if (source.equals(MAILS)) {
+            encryptedMails = lookup;
         } else {
-            notes.add(source.noun + "." + source.field + " was not searched: " + obstacle + ".");
+            var field = source.noun + "." + source.field;
+            notes.add(field + " was not searched: " + obstacle + ".");
+            if (hasWork(other)) {
+                gaps.add("The work for the rows of " + field + " is left out, because that field was not searched.");
+            }
         }
     }
 
-    private void readLatestMails(VisibleRows deliveries, Set<String> recipients) {
-        var latest = deliveries.rows(Filter.EVERY, Lookup.NEWEST_FIRST, LATEST_MAILS, null);
-        var own = latest.items().stream()
-                .filter(row -> recipients.contains(
-                        MailAddress.key(Matching.at(row.entity().state(), "to").asText())))
-                .toList();
-        keep(deliveries.noun(), "to", recipients, own, false);
-        if (latest.cursor() != null) {
-            notes.add("Delivery.to is encrypted and has no index, so only the latest "
-                    + latest.items().size() + " deliveries to anybody were searched.");
+    /** Adds the mails if their recipients have no index. They are found through all other rows. */
+    void readEncryptedMails(SendSteps sends) {
+        if (encryptedMails instanceof Lookup lookup) {
+            keep(lookup.rows().noun(), MAILS.field, addresses, new EncryptedMails(lookup, this, sends).read(), false);
         }
     }
 
-    private void keep(NounModel other, String field, Set<String> values, List<EntityRow> rows, boolean more) {
-        if (!rows.isEmpty()) {
-            groups.add(new Group(
-                    other, field, values, rows.stream().limit(MOST_ROWS).toList(), more || rows.size() > MOST_ROWS));
+    private void keep(NounModel other, String field, Set<String> values, List<EntityRow> rows, boolean hasCursor) {
+        var kept = rows.stream().limit(limit).toList();
+        var more = hasCursor || rows.size() > limit;
+        if (!kept.isEmpty()) {
+            groups.add(new Group(other, field, values, kept, more));
         }
+        if (more && hasWork(other)) {
+            gaps.addOfLimit("Only the work for the newest " + kept.size() + " rows of " + other.name() + "." + field
+                    + " is included.");
+        }
+    }
+
+    // Nothing more happens to a fact, and the runs of a mail only send it.
+    private static boolean hasWork(NounModel other) {
+        return !other.fact() && !other.name().equals(MAILS.noun);
     }
 
     private Stream<EntityRow> rowsOf(String other) {
@@ -220,6 +231,32 @@ public final class RelatedRows {
         return notes;
     }
 
+    void note(String text) {
+        notes.add(text);
+    }
+
+    int limit() {
+        return limit;
+    }
+
+    Gaps gaps() {
+        return gaps;
+    }
+
+    /** Says why there may be work about other ids than the {@link #subjects}. */
+    public List<String> missingWork() {
+        return gaps.reasons();
+    }
+
+    boolean hasAddress(String address) {
+        return addresses.contains(MailAddress.key(address));
+    }
+
+    /** Whether a message is a mail to one of the entity's addresses. */
+    boolean isRecipientOf(String type, JsonNode data) {
+        return type.equals("Email.send") && hasAddress(data.path("to").asText());
+    }
+
     boolean hasAccount(String account) {
         return accounts.contains(account);
     }
@@ -236,8 +273,7 @@ public final class RelatedRows {
         subjects.add(entity.id());
         subjects.addAll(addresses);
         groups.stream()
-                // Nothing more happens to a fact, and the runs of a mail only send it.
-                .filter(group -> !group.noun.fact() && !group.noun.name().equals("Delivery"))
+                .filter(group -> hasWork(group.noun))
                 .forEach(group -> group.rows.forEach(row -> subjects.add(row.id())));
         return subjects;
     }

@@ -4,30 +4,30 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.ingress.bodies.Omitted;
 import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.BuiltIns;
 import kontor.ingress.routes.RoleFilter;
-import kontor.ingress.routes.references.ReferenceField;
 import kontor.kernel.Names;
-import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Sizes;
-import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
-import kontor.sdk.MailAddress;
 import org.jspecify.annotations.Nullable;
 
 /** The latest runs about an entity and its rows, and their open runs however old, as far as a caller may read them. */
 final class RelatedRuns {
-    private static final int PER_SUBJECT = 20;
-    private static final int MOST_ENDED = 50;
+    /** The limit on the runs of one subject, as a multiple of that on rows. */
+    static final int PER_SUBJECT = 2;
+
+    /** The limit on all listed runs that have ended, as such a multiple. */
+    private static final int MOST_ENDED = 5;
+
+    private static final String OLDER = "Older runs that have ended are left out.";
 
     private final ApiContext context;
     private final RoleFilter filter;
@@ -49,18 +49,31 @@ final class RelatedRuns {
         this.related = related;
     }
 
-    /** Returns them, newest first. The store must have an index of subjects. */
-    List<Run> read() {
+    /** Returns them, newest first. */
+    List<RunRecord> read() {
+        if (!context.store().indexesSubjects()) {
+            related.gaps().add("Runs were not searched: this store has no index of subjects.");
+            return List.of();
+        }
         var byId = new LinkedHashMap<String, RunRecord>();
         related.subjects().stream().flatMap(this::about).forEach(run -> byId.put(run.id(), run));
-        var newestFirst = Comparator.comparing(RunRecord::startedAt).reversed();
-        var ended = byId.values().stream()
+        return byId.values().stream()
+                .sorted(Comparator.comparing(RunRecord::startedAt).reversed())
+                .toList();
+    }
+
+    /** Returns the open ones of these runs, and the first that have ended. */
+    List<Run> listed(List<RunRecord> runs) {
+        var surplus = runs.stream()
                 .filter(run -> run.state().ended())
-                .sorted(newestFirst)
-                .limit(MOST_ENDED);
-        return Stream.concat(
-                        ended, byId.values().stream().filter(run -> !run.state().ended()))
-                .sorted(newestFirst)
+                .skip((long) MOST_ENDED * related.limit())
+                .map(RunRecord::id)
+                .collect(Collectors.toSet());
+        if (!surplus.isEmpty()) {
+            related.gaps().addOfLimit(OLDER);
+        }
+        return runs.stream()
+                .filter(run -> !surplus.contains(run.id()))
                 .map(run -> new Run(
                         run.id(),
                         run.rule(),
@@ -77,43 +90,24 @@ final class RelatedRuns {
         var older = Stream.of(RunState.values())
                 .filter(state -> latest.cursor() != null && !state.ended())
                 .flatMap(state -> page(subject, state).items().stream());
+        var namesakes = new Namesakes(context, related);
         // A direct write is in the timeline as the change that it has made.
         return Stream.concat(latest.items().stream(), older)
-                .filter(run -> !run.type().equals(Names.WRITE) && !isAboutNamesake(run));
+                .filter(run -> !run.type().equals(Names.WRITE)
+                        && (run.row() != null || !namesakes.isOne(run.type(), run.subject())));
     }
 
     private Page<RunRecord> page(String subject, @Nullable RunState state) {
         var store = context.store();
-        return Futures.await(filter.<RunRecord>about(
+        var page = Futures.await(filter.<RunRecord>about(
                         (limit, cursor) -> store.runsAbout(subject, state, null, limit, cursor),
                         (limit, cursor) -> store.runs(state, null, limit, cursor),
                         run -> run.isAbout(subject) && filter.missing(run) == null,
                         run -> Sizes.of(run.result()))
-                .read(PER_SUBJECT, null));
-    }
-
-    // A subject is an id without a noun, and the order 42 has nothing to do with the customer 42.
-    private boolean isAboutNamesake(RunRecord run) {
-        var verb = context.model().verb(run.type());
-        var subject = run.subject();
-        if (verb == null || run.row() != null || MailAddress.isOne(subject)) {
-            return false;
+                .read(PER_SUBJECT * related.limit(), null));
+        if (page.cursor() != null) {
+            related.gaps().addOfLimit(state == null ? OLDER : "Older open runs about " + subject + " are left out.");
         }
-        if (BuiltIns.has(verb) && "account".equals(verb.subject())) {
-            return !related.hasAccount(subject);
-        }
-        return nounOfSubject(verb)
-                .filter(noun -> !related.includes(noun.name(), subject)
-                        && context.entity(noun, subject).exists())
-                .isPresent();
-    }
-
-    private Optional<NounModel> nounOfSubject(VerbModel verb) {
-        return ReferenceField.of(context.model(), verb.shape()).stream()
-                .filter(field -> field.path().equals(verb.subject()))
-                .map(ReferenceField::target)
-                .findFirst()
-                .or(() -> Optional.ofNullable(context.model().noun(verb.name().split("\\.", -1)[0]))
-                        .filter(verb::isAboutEntityOf));
+        return page;
     }
 }

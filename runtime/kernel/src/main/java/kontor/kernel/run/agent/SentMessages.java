@@ -2,7 +2,6 @@ package kontor.kernel.run.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -13,6 +12,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Store;
+import kontor.kernel.run.DelayedSend;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepKind;
@@ -170,12 +170,9 @@ final class SentMessages {
     }
 
     private boolean isFarOff(StepRecord send) {
-        var request = send.request();
-        return request.size() == 2
-                && request.has("data")
-                && request.path("at").isTextual()
-                && Instant.parse(request.get("at").asText())
-                        .isAfter(host.clock().plus(PATIENCE));
+        return DelayedSend.of(send.request())
+                .filter(delayed -> delayed.at().isAfter(host.clock().plus(PATIENCE)))
+                .isPresent();
     }
 
     /** Returns the ids that the messages of a write would have, as far as rules listen to them. */
