@@ -14,9 +14,29 @@ public final class NamedNouns {
 
     /** Returns the noun of a field. If its names lead to several, the newest name decides. */
     public static Optional<NounModel> of(FieldShape field, Collection<NounModel> nouns) {
-        return Stream.concat(Stream.of(field.name()), field.names().reversed().stream())
-                .flatMap(name -> of(name, nouns).stream())
+        return newestFirst(field).flatMap(name -> of(name, nouns).stream()).findFirst();
+    }
+
+    /**
+     * Returns the noun whose name a field spells out: {@code customer}, but not {@code customerId}. It decides whose key encrypts a value, so
+     * a wider rule would change whom an erasure affects.
+     */
+    public static Optional<NounModel> spelledBy(FieldShape field, Lexicon words) {
+        return newestFirst(field)
+                .flatMap(name ->
+                        Stream.ofNullable(words.noun(Character.toUpperCase(name.charAt(0)) + name.substring(1))))
                 .findFirst();
+    }
+
+    /** Whether a field spells out this noun with a small first letter. A wider rule would add routes and change what policies guard. */
+    static boolean spells(FieldShape field, NounModel noun) {
+        return noun.names().stream()
+                .map(name -> Character.toLowerCase(name.charAt(0)) + name.substring(1))
+                .anyMatch(field.names()::contains);
+    }
+
+    private static Stream<String> newestFirst(FieldShape field) {
+        return Stream.concat(Stream.of(field.name()), field.names().reversed().stream());
     }
 
     /** Returns the noun of a name such as {@code customer} or {@code customerId}. */

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.model.Lexicon;
+import kontor.kernel.model.NamedNouns;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
@@ -215,11 +216,7 @@ final class LayoutReader {
             return words.noun(target);
         }
         return field.shape() instanceof Shape.Text
-                ? Stream.concat(Stream.of(field.name()), field.names().reversed().stream())
-                        .flatMap(name -> Stream.ofNullable(
-                                words.noun(Character.toUpperCase(name.charAt(0)) + name.substring(1))))
-                        .findFirst()
-                        .orElse(null)
+                ? NamedNouns.spelledBy(field, words).orElse(null)
                 : null;
     }
 

@@ -3,6 +3,7 @@ package kontor.ingress.routes.operations;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import kontor.ingress.bodies.Omitted;
@@ -160,36 +161,28 @@ public final class RunsRoutes {
         return new Cancelled(done.id(), done.state(), left);
     }
 
-    private RoleFilter.Pages<RunRecord> shown(RoleFilter filter, RunSelection selection) {
+    private RoleFilter.Pages<RunRecord> shown(RoleFilter filter, RunSelection selection, boolean onlyOwn) {
         filter.requireRule(selection.rule());
         RoleFilter.Pages<RunRecord> candidates =
                 (limit, cursor) -> selection.candidates(context.store(), limit, cursor);
         ToLongFunction<RunRecord> size = run -> Sizes.of(run.result());
+        Predicate<RunRecord> wanted = run -> selection.accepts(run) && (!onlyOwn || isOwn(run));
         if (selection.subject() instanceof String subject) {
             // A caller who may only operate a rule is not shown the subjects of its runs, and must not guess them.
             return filter.about(
                     candidates,
                     (limit, cursor) -> selection.ofAllSubjects(context.store(), limit, cursor),
-                    run -> run.isAbout(subject) && selection.accepts(run) && filter.missing(run) == null,
+                    run -> run.isAbout(subject) && wanted.test(run) && filter.missing(run) == null,
                     size);
         }
-        return selection.needsNoTest()
+        return selection.needsNoTest() && !onlyOwn
                 ? candidates
                 : (limit, cursor) -> Queries.matching(
-                        candidates::read,
-                        run -> selection.accepts(run) && filter.seesRule(run.rule()),
-                        size,
-                        limit,
-                        cursor);
+                        candidates::read, run -> wanted.test(run) && filter.seesRule(run.rule()), size, limit, cursor);
     }
 
-    private static RoleFilter.Pages<RunRecord> own(RoleFilter.Pages<RunRecord> all) {
-        return (limit, cursor) -> Queries.matching(
-                all::read,
-                run -> !BuiltIns.hasRule(run.rule()) && !run.rule().equals(Names.WRITE_RULE),
-                run -> Sizes.of(run.result()),
-                limit,
-                cursor);
+    private static boolean isOwn(RunRecord run) {
+        return !BuiltIns.hasRule(run.rule()) && !run.rule().equals(Names.WRITE_RULE);
     }
 
     private Reply causes(Call call) {
@@ -200,14 +193,14 @@ public final class RunsRoutes {
                 RunCauses.of(
                         context,
                         call,
-                        shown(filter, selection),
+                        shown(filter, selection, false),
                         run -> filter.seesRule(run.rule()) && branches.isAbout(run, selection.subject())));
     }
 
     private Reply list(Call call) {
         var selection = SelectionParameters.read(call.query(), context.model());
         var filter = new RoleFilter(context, call);
-        var pages = call.query().isTrue("own") ? own(shown(filter, selection)) : shown(filter, selection);
+        var pages = shown(filter, selection, call.query().isTrue("own"));
         var page = selection.subject() == null
                 ? filter.page(pages, run -> filter.seesRule(run.rule()))
                 : filter.filtered(pages, run -> branches.isAbout(run, selection.subject()));

@@ -54,7 +54,8 @@ final class Accounts {
                 .toList();
     }
 
-    private static Stream<String> spellings(String text) {
+    /** Returns a mail address as it is written and in lower case; nothing for another text. */
+    static Stream<String> spellings(String text) {
         return MailAddress.isOne(text) ? Stream.of(text, MailAddress.key(text)) : Stream.empty();
     }
 

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import kontor.ingress.bodies.ModelBodies.Row;
 import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
@@ -50,19 +49,17 @@ public record FindRoute(ApiContext context) {
                     Code.INVALID_PARAMETER,
                     "'text' has " + text.length() + " characters; expected an id or a unique value of 1 to " + LONGEST);
         }
+        var isAddress = MailAddress.isOne(text);
+        var spellings = isAddress ? Accounts.spellings(text).distinct().toList() : List.of(text);
         var found = new Found(new ArrayList<>(), new ArrayList<>());
         BuiltIns.nouns(context.model()).stream()
                 .filter(noun -> call.rights().seesRows(noun.name()))
-                .forEach(noun -> search(new Lookup(context, context.rows(call, noun)), text, found));
+                .forEach(noun -> search(new Lookup(context, context.rows(call, noun)), spellings, isAddress, found));
         return Reply.json(200, found);
     }
 
-    private static void search(Lookup lookup, String text, Found found) {
+    private static void search(Lookup lookup, List<String> spellings, boolean isAddress, Found found) {
         var noun = lookup.rows().noun();
-        var isAddress = MailAddress.isOne(text);
-        var spellings = Stream.of(text, isAddress ? MailAddress.key(text) : text)
-                .distinct()
-                .toList();
         var seen = new HashSet<String>();
         for (var field : noun.shape().fields()) {
             var isKey = field.name().equals("id") || field.unique();

@@ -96,6 +96,7 @@ final class RelatedMessages {
                 .map(one -> new Candidate(context.model().translate(one.message), one.due, one.run, one.rule))
                 .filter(one -> call.rights().has(requirements.toRead(one.message)) && concerns(one))
                 .map(one -> new Delayed(one.message.id(), one.message.type(), one.due, one.run, one.rule))
+                .distinct()
                 .sorted(Comparator.comparing(Delayed::due))
                 .toList();
     }
