@@ -35,6 +35,7 @@ public final class Screenshots {
     private void takeAll() {
         take("overview", "", page -> page.waitForSelector("figure canvas"));
         take("rules", "rules?business=Acme%20Analytics", page -> page.waitForSelector(".picture svg"));
+        take("rule", "rules/AcmeAnalytics.Lifecycle.signup", page -> page.waitForSelector("figure canvas"));
         take("events", "events", Screenshots::rows);
         take("event", "events?type=Customer.signup", page -> {
             rows(page);
@@ -58,7 +59,7 @@ public final class Screenshots {
             Find.button(page, "Edit").click();
             page.waitForSelector("dialog input");
         });
-        take("sums", "db/Order?view=sums", page -> page.waitForSelector("figure canvas"));
+        take("sums", "db/Order?view=sums&over=paidAt", page -> page.waitForSelector("figure canvas"));
         take("deliveries", "deliveries", page -> {
             rows(page);
             page.locator("tbody button", new Page.LocatorOptions().setHasText("@"))
