@@ -6,11 +6,21 @@ import { hasUnread } from "./entered.js";
 import { Accepted, sendOnce } from "./events.js";
 import { Fields, blank } from "./form.js";
 import { Summary } from "./related.js";
-import { Dialog, Failure, h, link, useKey, useLoad } from "./ui.js";
+import { Dialog, Failure, h, link, useLoad } from "./ui.js";
 
 const EVERY = 1000;
 
-const newId = (noun) => `${noun.toLowerCase()}-${[...crypto.getRandomValues(new Uint32Array(3))].map((part) => part.toString(36)).join("")}`;
+const random = () => [...crypto.getRandomValues(new Uint32Array(3))].map((part) => part.toString(36)).join("");
+
+const digest = (request) => [...request].reduce((hash, letter) => BigInt.asUintN(64, (hash ^ BigInt(letter.codePointAt(0))) * 0x100000001b3n), 0xcbf29ce484222325n).toString(36);
+
+/** A form's ids come from one random text. It stays in the tab until a request is answered, so a form that is opened again repeats nothing. */
+function useAttempt({ verb, given }) {
+  const place = `kontor.unanswered.${verb}.${digest(JSON.stringify(given))}`;
+  const [earlier] = useState(() => sessionStorage.getItem(place));
+  const [seed] = useState(() => earlier ?? random());
+  return { seed, isRepeated: Boolean(earlier), begin: () => sessionStorage.setItem(place, seed), end: () => sessionStorage.removeItem(place) };
+}
 
 // A message that was accepted may still come to nothing: a refund of too much is recorded as refused.
 function Outcome({ noun, id, mayRead, onLeave }) {
@@ -23,11 +33,12 @@ function Outcome({ noun, id, mayRead, onLeave }) {
 function VerbForm({ form, about, readable, onSent, onClose }) {
   const { verb, schema, creates } = form;
   // The id lasts as long as the form, so an amount that is corrected after a lost answer cannot be paid as well.
-  const [given] = useState(() => ({ ...form.given, ...(creates ? { id: newId(creates) } : {}) }));
+  const attempt = useAttempt(form);
+  const given = { ...form.given, ...(creates ? { id: `${creates.toLowerCase()}-${attempt.seed}` } : {}) };
   const asked = { ...schema, properties: Object.fromEntries(Object.entries(schema.properties ?? {}).filter(([name]) => !(name in given))) };
   const [value, setValue] = useState(() => blank(asked, {}, null));
   const [state, setState] = useState({});
-  const [key] = useKey();
+  const key = (request) => `console-${attempt.seed}-${digest(request)}`;
   const send = async (event) => {
     event.preventDefault();
     if (state.answer) return;
@@ -36,7 +47,10 @@ function VerbForm({ form, about, readable, onSent, onClose }) {
       return;
     }
     setState({ busy: true });
+    attempt.begin();
     const outcome = await sendOnce(verb, { ...value, ...given }, key).then((answer) => ({ answer }), (error) => (error.code ? { error } : { message: "The node did not answer. Send again: the same data is not sent twice." }));
+    // A refusal settles only this request, and says nothing about an earlier one.
+    if (outcome.answer || (outcome.error?.status < 500 && !attempt.isRepeated && !state.message)) attempt.end();
     // Of two clicks, an answer counts more than a failure.
     setState((old) => (old.answer ? old : outcome));
     onSent();
@@ -49,6 +63,7 @@ function VerbForm({ form, about, readable, onSent, onClose }) {
       "form",
       { class: "form verb", onSubmit: send },
       h("p", { class: "faint" }, Object.keys(form.given).length ? Object.entries(form.given).map(([name, one]) => `${name}: ${one}`).join(" · ") : `No field of this message is filled in from ${about}.`),
+      attempt.isRepeated ? h("p", { class: "unanswered", role: "status" }, "An earlier request from this form got no answer. Send the same data again to see its result; it is not carried out twice.") : null,
       h("div", { inert: locked }, h(Fields, { schema: asked, all: {}, value, onChange: setValue })),
       h(
         "div",
@@ -56,7 +71,7 @@ function VerbForm({ form, about, readable, onSent, onClose }) {
         h("div", { class: "actions" }, h("button", { class: "primary", disabled: locked }, "Send"), h("button", { type: "button", disabled: state.busy, onClick: onClose }, "Close")),
         state.message ? h("div", { class: "failure", role: "alert" }, state.message) : h(Failure, { error: state.error }),
         state.answer && !(creates && state.answer.runs?.every((run) => run.state === "completed")) ? h(Accepted, { answer: state.answer, readable, onLeave: onClose }) : null,
-        state.answer && creates ? h(Outcome, { noun: creates, id: given.id, mayRead: readable?.nouns.includes(creates) ?? true, onLeave: onClose }) : null,
+        (state.answer || attempt.isRepeated) && creates ? h(Outcome, { noun: creates, id: given.id, mayRead: readable?.nouns.includes(creates) ?? true, onLeave: onClose }) : null,
       ),
     ),
   );

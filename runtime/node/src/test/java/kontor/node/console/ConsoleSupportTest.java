@@ -11,8 +11,10 @@ import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Page;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import kontor.kernel.model.Json;
 import kontor.node.access.Caller;
 import kontor.node.console.Browser.Window;
 import kontor.node.http.Helpdesk;
@@ -110,7 +112,7 @@ class ConsoleSupportTest {
         assertThat(page.locator(".outcome")).containsText("12.50 EUR succeeded");
         screenshot(page, "2-refund");
         button(page, "Close").click();
-        assertThat(desk.root().get("/db/Refund").each("id")).hasSize(1);
+        assertThat(desk.root().get("/db/Refund").text()).containsOnlyOnce("\"amount\":12.5");
 
         // A new form is a new refund, and its refusal is shown although the message is accepted.
         refund(page, "20");
@@ -119,6 +121,58 @@ class ConsoleSupportTest {
         button(page, "Close").click();
         assertThat(page.locator(".related tr").filter(hasText("12.50"))).hasCount(1);
         screenshot(page, "4-invoice");
+    }
+
+    @Test
+    void aRefundWhoseAnswerIsLostIsNotRepeatedByAFormThatIsOpenedAgainAfterAReload() {
+        desk.member("c-lost", "lost@example.com", "Lost");
+        var support = desk.with("read:Invoice", "read:Payment", "read:Refund", "write:Refund.process");
+        var invoice = desk.root()
+                .get("/db/Invoice?sort=-createdAt&limit=1")
+                .each("id")
+                .getFirst();
+        try (var window = open(support)) {
+            var page = window.go("db/Invoice/" + invoice);
+            page.evaluate("""
+                    () => {
+                      const real = fetch;
+                      window.fetch = (url, init) => real(url, init)
+                        .then((answer) => (init?.method === "POST" ? Promise.reject(new TypeError("lost")) : answer));
+                    }""");
+            refund(page, "0.22");
+            assertThat(page.locator("dialog .failure")).containsText("did not answer");
+
+            page.reload();
+            refund(page, "0.22");
+            assertThat(page.locator(".unanswered")).containsText("got no answer");
+            assertThat(page.locator(".outcome")).containsText("0.22 EUR succeeded");
+            button(page, "Close").click();
+            assertThat(refundsOf(invoice)).hasSize(1);
+
+            refund(page, "0.22");
+            assertThat(page.locator(".outcome")).containsText("0.22 EUR succeeded");
+            assertThat(refundsOf(invoice)).hasSize(2);
+        }
+    }
+
+    private static List<String> refundsOf(String invoice) {
+        return Json.parse(desk.root().get("/db/Refund").text()).findValuesAsText("order").stream()
+                .filter(invoice::equals)
+                .toList();
+    }
+
+    @Test
+    void aRoleThatMayOnlyReadIsOfferedNoButtonThatOperates() {
+        desk.member("c-read", "read@example.com", "Reader");
+        try (var window = open(desk.with("read:business:TeaClub", "read:Delivery"))) {
+            var page = window.go("rules/TeaClub.bill");
+            heading(page, "TeaClub.bill").waitFor();
+            assertThat(page.getByText("Membership.created").first()).isVisible();
+            assertThat(button(page, "Pause")).hasCount(0);
+            window.go("deliveries");
+            assertThat(page.locator("tbody")).containsText("read@example.com");
+            assertThat(button(page, "Send all now")).hasCount(0);
+        }
     }
 
     private static void refund(Page page, String amount) {
