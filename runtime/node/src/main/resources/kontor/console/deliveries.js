@@ -1,4 +1,5 @@
 import { useState } from "./lib/hooks.js";
+import { may } from "./access.js";
 import { get, post } from "./api.js";
 import { Action, Failure, Page, State, Table, Time, h, link, short, useLoad, usePages } from "./ui.js";
 
@@ -18,7 +19,7 @@ export function Deliveries({ query }) {
   };
   return h(
     Page,
-    { title: "Deliveries", actions: [open ? h(Action, { label: "Send all now", ask: "Send every delivery that is held, queued or failed?", run: release(null) }) : null] },
+    { title: "Deliveries", actions: [open && may("redeliver") ? h(Action, { label: "Send all now", ask: "Send every delivery that is held, queued or failed?", run: release(null) }) : null] },
     h("div", { class: "filters" }, h("label", null, "State", h("select", { value: state, onChange: (e) => setState(e.target.value) }, h("option", { value: "" }, "all"), states.map((one) => h("option", { value: one }, one))))),
     h(Failure, { error }),
     held
@@ -62,6 +63,6 @@ function Mail({ row, release }) {
     error ? h("p", { class: "failure" }, error) : null,
     html ? h("p", null, h("button", { "aria-pressed": String(!plain), onClick: () => setPlain(false) }, "HTML"), " ", h("button", { "aria-pressed": String(plain), onClick: () => setPlain(true) }, "Text")) : null,
     plain ? h("pre", { class: "json" }, body) : h("iframe", { class: "mail", sandbox: "", srcdoc: html, title: subject || "mail" }),
-    state !== "sent" ? h("p", null, h(Action, { label: "Send it now", run: release })) : null,
+    state !== "sent" && may("redeliver") ? h("p", null, h(Action, { label: "Send it now", run: release })) : null,
   );
 }

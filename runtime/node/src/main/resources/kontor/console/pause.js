@@ -54,7 +54,7 @@ export function RuleBanners() {
       "div",
       { class: "paused-node", role: "status", key: rule },
       h("span", null, h("strong", null, "Paused:"), " ", h("a", { href: link.runs(rule) }, rule), ", ", h(Time, { at: last.at }), last.by ? ` by ${last.by}` : ""),
-      h(Action, { label: "Resume", kind: "primary", run: () => resumeRule(rule) }),
+      may("operate") ? h(Action, { label: "Resume", kind: "primary", run: () => resumeRule(rule) }) : null,
     );
   return (data?.items || []).filter((one) => one.paused).map(banner);
 }

@@ -1,9 +1,10 @@
 // The releases that the store retains, and the problems of the last edit.
 
+import { may } from "./access.js";
 import { get, madeUp } from "./api.js";
 import { Failure, Page, Table, Time, h, link, useLoad } from "./ui.js";
 
-export const useReleases = (every = 0) => useLoad((signal) => get("/releases", {}, signal), [], every);
+export const useReleases = (every = 0) => useLoad((signal) => (may("everything") ? get("/releases", {}, signal) : Promise.resolve(null)), [], every);
 
 export const Release = ({ id }) => (id ? h("a", { href: link.runs("", "", id) }, h("code", null, id)) : "none");
 

@@ -6,9 +6,9 @@ import { get } from "./api.js";
 import { FlowTable } from "./flow.js";
 import { runStates } from "./overview.js";
 import { Plot } from "./plot.js";
-import { Effects, pausing, source } from "./rules.js";
+import { Effects, pauseButton, source } from "./rules.js";
 import { States } from "./runs.js";
-import { Action, Failure, Page, Time, h, span, useLoad } from "./ui.js";
+import { Failure, Page, Time, h, span, useLoad } from "./ui.js";
 
 const PAGE = 500;
 const PAGES = 4;
@@ -65,7 +65,7 @@ export function RulePage({ name }) {
   const rule = data?.items.find((one) => one.rule === name);
   return h(
     Page,
-    { title: name, actions: rule ? h(Action, pausing(name)) : null },
+    { title: name, actions: rule ? pauseButton(name) : null },
     h("p", { class: "faint trail" }, h("a", { href: "#/rules" }, "← Rules")),
     h(Failure, { error }),
     data && !rule ? h("p", { class: "note" }, "The newest release has no rule of this name that you may see.") : null,

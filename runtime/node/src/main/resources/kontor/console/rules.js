@@ -1,6 +1,7 @@
 // The rules as a diagram: event -> rule -> events.
 
 import { useMemo, useState } from "./lib/hooks.js";
+import { may } from "./access.js";
 import { get } from "./api.js";
 import { FlowTable } from "./flow.js";
 import { changeRule } from "./pause.js";
@@ -82,7 +83,7 @@ function Picture({ rules, chosen, onChoose }) {
   );
 }
 
-export const pausing = (rule) => ({ label: "Pause", ask: `Pause ${rule}? Its runs stop before their next steps.`, run: () => changeRule(rule, "pause") });
+export const pauseButton = (rule) => (may("operate") ? h(Action, { label: "Pause", ask: `Pause ${rule}? Its runs stop before their next steps.`, run: () => changeRule(rule, "pause") }) : null);
 
 export function Effects({ rule }) {
   return rule.does.map((one) => h("div", { key: one.kind + one.target }, h("span", { class: "faint" }, kindOf(rule, one), " "), h("code", null, one.target)));
@@ -96,7 +97,7 @@ function Listing({ rules, chosen, onChoose }) {
       columns: [{ title: "Rule" }, { title: "Started by" }, { title: "Open runs", class: "right" }, { title: "Action" }],
       rows: rules.map((rule) => ({
         key: rule.rule,
-        cells: [h("a", { href: link.rule(rule.rule) }, rule.rule), h("code", null, source(rule)), h("a", { href: link.runs(rule.rule), title: "All its runs" }, rule.open), h(Action, pausing(rule.rule))],
+        cells: [h("a", { href: link.rule(rule.rule) }, rule.rule), h("code", null, source(rule)), h("a", { href: link.runs(rule.rule), title: "All its runs" }, rule.open), pauseButton(rule.rule)],
       })),
     }),
   ];

@@ -1,3 +1,4 @@
+import { may } from "./access.js";
 import { encode, get, post } from "./api.js";
 import { Action, Failure, Page, State, Table, Time, h, link, useLoad } from "./ui.js";
 
@@ -31,7 +32,7 @@ export function Schedules() {
               : h("span", { class: "faint" }, "none yet"),
             one.skipped ? h("div", { class: "faint", title: "Ticks that passed while a run was in progress" }, `${one.skipped} skipped`) : null,
           ],
-          h("div", { class: "actions" }, h(Action, { label: "Run now", run: operate(one.rule, "run") }), h(Action, { label: one.paused ? "Resume" : "Pause", run: operate(one.rule, one.paused ? "resume" : "pause") })),
+          may("operate") && h("div", { class: "actions" }, h(Action, { label: "Run now", run: operate(one.rule, "run") }), h(Action, { label: one.paused ? "Resume" : "Pause", run: operate(one.rule, one.paused ? "resume" : "pause") })),
         ],
       })),
       empty: "No rule has a schedule.",

@@ -34,17 +34,18 @@ public final class SignInRoutes {
     private static final int MAX_BODY_BYTES = 16 * 1024;
 
     /** The areas that the console offers only to callers who may use them. */
-    private static final Map<String, RequiredAccess> AREAS = Map.of(
-            "administer", RequiredAccess.ADMINISTER,
-            "everything", RequiredAccess.READ_ALL,
-            "node", RequiredAccess.READ_NODE,
-            "entities", RequiredAccess.READ_SOME_NOUN,
-            "messages", RequiredAccess.READ_SOME_MESSAGE,
-            "send", RequiredAccess.SEND_SOME_VERB,
-            "runs", RequiredAccess.SEE_SOME_BUSINESS,
-            "operate", RequiredAccess.OPERATE_SOME_BUSINESS,
-            "tasks", seeing("Task"),
-            "deliveries", seeing("Delivery"));
+    private static final Map<String, RequiredAccess> AREAS = Map.ofEntries(
+            Map.entry("administer", RequiredAccess.ADMINISTER),
+            Map.entry("everything", RequiredAccess.READ_ALL),
+            Map.entry("node", RequiredAccess.READ_NODE),
+            Map.entry("entities", RequiredAccess.READ_SOME_NOUN),
+            Map.entry("messages", RequiredAccess.READ_SOME_MESSAGE),
+            Map.entry("send", RequiredAccess.SEND_SOME_VERB),
+            Map.entry("runs", RequiredAccess.SEE_SOME_BUSINESS),
+            Map.entry("operate", RequiredAccess.OPERATE_SOME_BUSINESS),
+            Map.entry("tasks", seeing("Task")),
+            Map.entry("deliveries", seeing("Delivery")),
+            Map.entry("redeliver", RequiredAccess.of(Permission.verb(Permission.Operation.WRITE, "Delivery.release"))));
 
     private final ApiContext context;
     private final Keys keys;
