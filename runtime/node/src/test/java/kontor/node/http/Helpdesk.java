@@ -30,6 +30,7 @@ public record Helpdesk(TestNode node, Caller root) implements AutoCloseable {
                     """)
             .type("tea.Parcel", "@Noun public record Parcel(String id, @Indexed String customerId) {}")
             .type("tea.Review", "@Noun public record Review(String id, Ref<Customer> author) {}")
+            .type("tea.Sample", "@Noun public record Sample(String id, @Indexed long customerId) {}")
             .type("tea.Supplier", "@Noun public record Supplier(String id, @Indexed String email) {}")
             .type("tea.TeaClub", """
                     import kontor.sdk.builtin.Invoice;

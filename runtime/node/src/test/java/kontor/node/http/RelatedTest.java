@@ -90,7 +90,8 @@ class RelatedTest {
         assertThat(each(related.path("groups"), "noun"))
                 .contains("Membership", "Parcel", "Invoice", "Payment")
                 .doesNotContain("Review");
-        assertThat(related.path("notes").toString()).contains("add @Indexed to Review.author");
+        assertThat(related.path("notes").toString())
+                .contains("add @Indexed to Review.author", "Sample.customerId was not searched: it is a number");
         assertThat(each(related.path("verbs"), "verb")).containsExactlyInAnyOrder("Customer.greet", "Customer.ban");
         assertThat(related.at("/verbs/0/given/id").asText()).isEqualTo("ada");
     }
@@ -104,6 +105,10 @@ class RelatedTest {
         desk.create("Customer", "'id':'other','email':'KIM@exmaple.com','name':'Another Kim'");
         assertThat(each(read(root, "/related/Customer/kim").path("groups"), "noun"))
                 .doesNotContain("Delivery");
+        assertThat(read(root, "/related/Customer/kim").path("notes").toString()).contains("now belongs to another");
+        assertThat(read(root, "/related/Customer/other").path("notes").toString())
+                .contains("Some rows under kim@exmaple.com are older");
+        assertThat(read(root, "/related/Customer/ada").path("notes").toString()).doesNotContain("holder");
     }
 
     @Test

@@ -9,7 +9,6 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
-import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.where.Matching;
 import kontor.sdk.MailAddress;
@@ -17,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides under which names the built-in nouns know an entity. They have an account or an address, and no reference. */
 final class Accounts {
-    private static final int LATEST_CHANGES = 100;
-
     private Accounts() {}
 
     /** Whether {@code account} is the customer of this noun's rows, also in a vocabulary without such a noun. */
@@ -57,41 +54,6 @@ final class Accounts {
     /** Returns a mail address as it is written and in lower case; nothing for another text. */
     static Stream<String> spellings(String text) {
         return MailAddress.isOne(text) ? Stream.of(text, MailAddress.key(text)) : Stream.empty();
-    }
-
-    /** Returns the addresses of a row's first and latest versions that no other row has now. A correction renames no account. */
-    static List<String> formerAddresses(Lookup lookup, EntityRow row) {
-        var noun = lookup.rows().noun();
-        var fields = noun.fields().stream()
-                .filter(field -> field.shape() instanceof Shape.Text && (field.unique() || isAddress(field)))
-                .map(FieldShape::name)
-                .filter(field -> lookup.obstacle(field) == null)
-                .toList();
-        long version = row.entity().version();
-        // A policy may hide the history, and the row that has the address now.
-        if (isProvided(noun)
-                || fields.isEmpty()
-                || version == 1
-                || !lookup.rows().scope().isWhole()) {
-            return List.of();
-        }
-        var store = lookup.context().store();
-        var events = Stream.of(
-                        store.history(noun.name(), row.id(), 0, 1),
-                        store.history(noun.name(), row.id(), Math.max(1, version - LATEST_CHANGES), LATEST_CHANGES))
-                .flatMap(page -> Futures.await(page).stream())
-                .toList();
-        return fields.stream()
-                .flatMap(field -> events.stream()
-                        .map(event ->
-                                spellings(event.change().path(field).asText()).toList())
-                        .distinct()
-                        .filter(address -> !address.isEmpty()
-                                && lookup.newest(field, address, 2).items().stream()
-                                        .allMatch(holder -> holder.id().equals(row.id()))))
-                .flatMap(List::stream)
-                .distinct()
-                .toList();
     }
 
     /** Returns the noun whose ids are accounts by its name, if the vocabulary has one. */

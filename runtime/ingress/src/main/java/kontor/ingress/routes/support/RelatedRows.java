@@ -15,9 +15,12 @@ import kontor.ingress.http.Call;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.BuiltIns;
 import kontor.ingress.routes.references.ReferenceField;
+import kontor.kernel.model.NamedNouns;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.where.Filters;
+import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
 import kontor.sdk.MailAddress;
 import kontor.sdk.spi.Code;
@@ -44,6 +47,7 @@ public final class RelatedRows {
     private final Set<String> accounts = new LinkedHashSet<>();
     private final Set<String> addresses = new LinkedHashSet<>();
     private @Nullable Lookup encryptedMails;
+    private AddressHistory history;
 
     /** The rows of a noun with one of some values in a field; {@code more} if there are older ones. */
     record Group(NounModel noun, String field, Set<String> values, List<EntityRow> rows, boolean more) {}
@@ -56,6 +60,7 @@ public final class RelatedRows {
         this.noun = noun;
         this.entity = entity;
         this.limit = limit;
+        this.history = new AddressHistory(entity, List.of());
     }
 
     /** Reads up to {@code limit} for each field. Refused with KON-1404 if the caller can see no such entity; a deleted one still has its rows. */
@@ -72,8 +77,9 @@ public final class RelatedRows {
     private void readAll() {
         // The address of a deleted entity may have passed to another.
         if (entity.entity().exists()) {
+            history = AddressHistory.of(new Lookup(context, context.rows(call, noun)), entity);
             addresses.addAll(Accounts.addresses(noun, entity));
-            addresses.addAll(Accounts.formerAddresses(new Lookup(context, context.rows(call, noun)), entity));
+            addresses.addAll(history.kept());
         }
         var wanted = references();
         var accountNoun = Accounts.noun(context.model());
@@ -96,9 +102,34 @@ public final class RelatedRows {
         readOutcomes();
     }
 
+    /** Invoices and mails know only an address, not who had it. Call this when all rows are read. */
+    void noteOtherHolders() {
+        if (history.hasLostOne(Accounts.addresses(noun, entity))) {
+            notes.add("An earlier address of this entity now belongs to another. The invoices and mails under that"
+                    + " address are on the page of its present holder.");
+        }
+        groups.stream()
+                .filter(group -> group.field.equals("account") || group.field.equals(MAILS.field))
+                .flatMap(group -> group.rows.stream()
+                        .filter(row -> Objects.requireNonNull(row.entity().createdAt())
+                                .isBefore(history.since(valueOf(group, row))))
+                        .map(row -> valueOf(group, row)))
+                .filter(address -> addresses.contains(address) && !address.equals(entity.id()))
+                .distinct()
+                .forEach(address -> notes.add("Some rows under " + address + " are older than this entity's use of"
+                        + " that address, and may belong to an earlier holder."));
+    }
+
+    private static String valueOf(Group group, EntityRow row) {
+        return Matching.at(row.entity().state(), group.field).asText();
+    }
+
     private Map<Source, Set<String>> references() {
         var wanted = new LinkedHashMap<Source, Set<String>>();
         for (var other : BuiltIns.nouns(context.model())) {
+            if (call.rights().seesRows(other.name())) {
+                noteNumericKeys(other);
+            }
             ReferenceField.of(context.model(), other).stream()
                     .filter(field -> field.target().name().equals(noun.name()))
                     // A customer in these is an id at Stripe.
@@ -108,6 +139,17 @@ public final class RelatedRows {
                     .forEach(field -> add(wanted, other.name(), field.path(), List.of(entity.id())));
         }
         return wanted;
+    }
+
+    private void noteNumericKeys(NounModel other) {
+        other.fields().stream()
+                .filter(field ->
+                        field.shape() instanceof Shape.Whole && field.name().endsWith("Id"))
+                .filter(field -> NamedNouns.of(field, context.model().nouns())
+                        .filter(named -> named.name().equals(noun.name()))
+                        .isPresent())
+                .forEach(field -> notes.add(other.name() + "." + field.name()
+                        + " was not searched: it is a number, and ids are texts; make it a Ref<" + noun.name() + ">."));
     }
 
     private List<String> ownAccount() {
