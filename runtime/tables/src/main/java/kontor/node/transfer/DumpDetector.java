@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kontor.node.text.TextInput;
 import kontor.node.transfer.DumpReader.Syntax;
 import kontor.node.transfer.DumpSigns.Sign;
@@ -157,6 +158,14 @@ final class DumpDetector {
     }
 
     private void noteDoubts() {
+        if (plain.first(Sign.SPACES) instanceof Sighting cell) {
+            var formats = separator == '\t'
+                    ? Stream.of(POSTGRES_TEXT, MYSQL_BATCH, MYSQL_OUTFILE)
+                    : Stream.of(POSTGRES_CSV, MYSQL_OUTFILE, MYSQL_WORKBENCH);
+            note("the spaces around texts without quotes are removed, as in " + cell
+                    + "; to keep them in a database's export, say "
+                    + formats.map(one -> "--format " + one.word()).collect(Collectors.joining(" or ")));
+        }
         if (plain.first(Sign.NULL) instanceof Sighting cell) {
             note(cell + " is read as text; if it stands for no value, say --format "
                     + (separator == '\t' ? MYSQL_BATCH : MYSQL_WORKBENCH).word());

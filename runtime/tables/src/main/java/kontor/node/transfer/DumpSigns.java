@@ -40,6 +40,8 @@ final class DumpSigns {
         LETTER_ESCAPE,
         QUOTED,
         QUOTED_EMPTY,
+        /** A text without quotes that begins or ends with whitespace. */
+        SPACES,
         /** A boolean or an array as PostgreSQL writes it. */
         POSTGRES
     }
@@ -105,11 +107,19 @@ final class DumpSigns {
         }
         if (cell.isQuoted()) {
             add(written.isEmpty() && shape instanceof Shape.Text ? Sign.QUOTED_EMPTY : Sign.QUOTED, cell, line);
+        } else if (shape instanceof Shape.Text && !has(Sign.SPACES) && isPadded(written)) {
+            add(Sign.SPACES, cell, line);
         }
         if ((shape instanceof Shape.Bool && (cell.isBare("t") || cell.isBare("f")))
                 || (shape instanceof Shape.ListOf && !has(Sign.POSTGRES) && PostgresArray.parse(cell.text()) != null)) {
             add(Sign.POSTGRES, cell, line);
         }
+    }
+
+    // An ordinary table may have spaces around a quoted cell.
+    private static boolean isPadded(String cell) {
+        var text = Cells.trimmed(cell);
+        return text.length() != cell.length() && !text.startsWith("\"");
     }
 
     private static boolean hasLetters(String cell) {

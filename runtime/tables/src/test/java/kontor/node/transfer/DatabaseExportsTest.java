@@ -87,6 +87,8 @@ class DatabaseExportsTest {
         var tabs = "a\tx\"y\\\\\\\nz\t\\N\t0000-00-00\t1\tnuts,milk\nb\tB\t\t\\N\t0\t\n";
         var all = List.of(
                 read(header + "\n" + enclosed),
+                // Without OPTIONALLY, numbers are enclosed too.
+                read(header + "\n" + enclosed.replaceAll(",([01]),", ",\"$1\",")),
                 read(enclosed, TextFormat.MYSQL_OUTFILE, header.split(",", -1)),
                 read(tabs, TextFormat.MYSQL_OUTFILE, header.split(",", -1)),
                 read(header.replace(',', '\t') + "\n" + tabs),
@@ -110,6 +112,19 @@ class DatabaseExportsTest {
                 .containsExactly("\"{x}\"", "\"t\"", "\"NULL\"", "\"C:\\\\temp\"", "\"\\\\N\"");
         assertThat(read.said()).contains("'NULL' in line 4 is read as text", "--format mysql-workbench");
         assertThat(read("id\tlastName\na\tC:\\dir\n").values("lastName")).containsExactly("\"C:\\\\dir\"");
+    }
+
+    @Test
+    void spacesThatAreTrimmedForWantOfAProofAreNamedWithTheFormatThatKeepsThem() throws IOException {
+        var commas = "id,lastName,visits\na,A, 1\nb, B ,2\n";
+        var tabs = "id\tlastName\tfirstName\na\tAl\tA\nb\tB\t  \n";
+
+        assertThat(read(commas).values("lastName")).containsExactly("\"A\"", "\"B\"");
+        assertThat(read(commas).said()).contains("spaces", "' B ' in line 3", "--format postgres-csv");
+        assertThat(read(tabs).said()).contains("'  ' in line 3", "--format postgres-text", "mysql-batch");
+        assertThat(read(commas, TextFormat.POSTGRES_CSV).values("lastName")).endsWith("\" B \"");
+        assertThat(read(commas, TextFormat.CSV).said()).doesNotContain("spaces");
+        assertThat(read("id,lastName,visits\na,\" A \", 1\n").said()).doesNotContain("spaces");
     }
 
     @Test
