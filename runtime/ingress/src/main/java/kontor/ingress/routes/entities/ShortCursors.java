@@ -1,8 +1,10 @@
 package kontor.ingress.routes.entities;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import kontor.kernel.backend.Cursors;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
@@ -51,10 +53,21 @@ final class ShortCursors {
             // The cursor of a sort by personal values has another form.
             return cursor;
         }
-        var at = Json.object().put("at", page.items().getLast().entity().version());
-        var keys = place.keys().stream()
-                .map(key -> key.isTextual() && key.textValue().length() > LONG_TEXT ? at : key);
+        var last = page.items().getLast();
+        var keys = IntStream.range(0, sorts.size())
+                .mapToObj(i -> shortened(place.keys().get(i), last, sorts.get(i)));
         return PREFIX + Cursors.of(new Place(keys.toList(), place.id()));
+    }
+
+    // A store puts a letter for the type before a text inside a record or a map.
+    private static JsonNode shortened(JsonNode key, EntityRow row, Sort<?> sort) {
+        var text = Matching.value(row.entity(), row.id(), sort.field()).asText();
+        if (!key.isTextual() || text.length() <= LONG_TEXT || !key.textValue().endsWith(text)) {
+            return key;
+        }
+        var at = Json.object().put("at", row.entity().version());
+        var before = key.textValue().substring(0, key.textValue().length() - text.length());
+        return before.isEmpty() ? at : at.put("before", before);
     }
 
     /** Returns the store's cursor for a client's. Refused (KON-3422) if it belongs to another list. */
@@ -71,7 +84,12 @@ final class ShortCursors {
                 if (!entity.exists()) {
                     throw Cursors.foreign();
                 }
-                keys.set(i, Matching.value(entity, place.id(), sorts.get(i).field()));
+                var value = Matching.value(entity, place.id(), sorts.get(i).field());
+                keys.set(
+                        i,
+                        keys.get(i).has("before")
+                                ? Json.of(keys.get(i).get("before").asText() + value.asText())
+                                : value);
             }
         }
         return Cursors.of(new Place(keys, place.id()));

@@ -40,6 +40,16 @@ class ShortCursorsTest {
     }
 
     @Test
+    void aKeyThatIsNotJustTheTextOfItsRowComesBackWhole() {
+        var typed = page("t" + TITLE, "k", "t-1");
+        var other = page("b".repeat(1_000), "k", "t-1");
+
+        assertThat(cursors.shorten(typed)).hasSizeLessThan(100);
+        assertThat(cursors.expand(cursors.shorten(typed))).isEqualTo(typed.cursor());
+        assertThat(cursors.expand(cursors.shorten(other))).isEqualTo(other.cursor());
+    }
+
+    @Test
     void anyOtherCursorStaysAsItIs() {
         var page = page("call back", "k", "t-1");
         assertThat(cursors.shorten(page)).isEqualTo(page.cursor());
