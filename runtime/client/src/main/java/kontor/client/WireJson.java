@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -23,11 +24,13 @@ import com.fasterxml.jackson.databind.deser.ContextualDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.Currency;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +40,7 @@ import java.util.stream.Stream;
 import kontor.sdk.Ref;
 import kontor.sdk.StoredFile;
 import kontor.sdk.spi.Code;
+import kontor.sdk.spi.LocaleText;
 import kontor.sdk.words.Condition;
 import org.jspecify.annotations.Nullable;
 
@@ -128,6 +132,11 @@ final class WireJson {
                 .addSerializer(Ref.class, asText(Ref::id))
                 .addSerializer(StoredFile.class, asText(StoredFile::id))
                 .addDeserializer(StoredFile.class, new Files())
+                // A row keeps the spelling that it was given.
+                .addDeserializer(Locale.class, fromText(Locale.class, LocaleText::read))
+                .addDeserializer(Currency.class, fromText(Currency.class, WireJson::currency))
+                .addKeyDeserializer(Locale.class, fromKey(Locale.class))
+                .addKeyDeserializer(Currency.class, fromKey(Currency.class))
                 .addDeserializer(Ref.class, new References(Object.class))
                 .setDeserializerModifier(new Constants())
                 .setSerializerModifier(new ComponentsOnly());
@@ -142,6 +151,33 @@ final class WireJson {
             @Override
             public void serialize(T value, JsonGenerator out, SerializerProvider provider) throws IOException {
                 out.writeString(text.apply(value));
+            }
+        };
+    }
+
+    private static Currency currency(String code) {
+        return Currency.getInstance(code.toUpperCase(Locale.ROOT));
+    }
+
+    private static <T> JsonDeserializer<T> fromText(Class<T> type, Function<String, T> value) {
+        return new JsonDeserializer<>() {
+            @Override
+            public T deserialize(JsonParser in, DeserializationContext context) throws IOException {
+                var text = context.readValue(in, String.class);
+                try {
+                    return value.apply(text.strip());
+                } catch (IllegalArgumentException e) {
+                    throw context.weirdStringException(text, type, "it is unknown");
+                }
+            }
+        };
+    }
+
+    private static KeyDeserializer fromKey(Class<?> type) {
+        return new KeyDeserializer() {
+            @Override
+            public Object deserializeKey(String key, DeserializationContext context) throws IOException {
+                return context.readTreeAsValue(TextNode.valueOf(key), type);
             }
         };
     }

@@ -1,12 +1,18 @@
 package kontor.kernel.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import java.lang.ref.WeakReference;
 import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import kontor.sdk.spi.LocaleText;
+import kontor.sdk.spi.Spelling;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +21,17 @@ import org.jspecify.annotations.Nullable;
 public record Spellings(Shape shape, @Nullable Form form) {
     /** Of a value whose texts count as they are. */
     public static final Spellings NONE = new Spellings(new Shape.Text(), null);
+
+    /** By record class, the last answer of {@link #vary}. A class can have several shapes, such as the part that a policy shows. */
+    private static final ClassValue<AtomicReference<@Nullable Walk>> WALKS = new ClassValue<>() {
+        @Override
+        protected AtomicReference<@Nullable Walk> computeValue(Class<?> type) {
+            return new AtomicReference<>();
+        }
+    };
+
+    /** The reference is weak, because a built-in class must not keep the classes of a release loaded. */
+    private record Walk(WeakReference<Shape.Struct> record, boolean varies) {}
 
     public static Spellings of(Shape.Struct record) {
         return new Spellings(record, null);
@@ -78,12 +95,39 @@ public record Spellings(Shape shape, @Nullable Form form) {
     }
 
     private static boolean vary(Shape.Struct record) {
-        for (var field : record.fields()) {
-            if (of(field).vary()) {
-                return true;
-            }
+        var last = WALKS.get(record.type());
+        if (last.get() instanceof Walk known && known.record.refersTo(record)) {
+            return known.varies;
         }
-        return false;
+        boolean varies = record.fields().stream().anyMatch(field -> of(field).vary());
+        last.set(new Walk(new WeakReference<>(record), varies));
+        return varies;
+    }
+
+    /** Whether a path names a key of a map that has several spellings. */
+    public boolean hasSpelledKey(String path) {
+        int dot = path.indexOf('.');
+        return ofKeys() != null || (dot >= 0 && member(path.substring(0, dot)).hasSpelledKey(path.substring(dot + 1)));
+    }
+
+    /** Returns the value at a path, or JSON null. A key of a map is taken as it is written, or else in its first other spelling. */
+    public JsonNode find(JsonNode object, String path) {
+        var parts = path.split("\\.", 2);
+        var found = object.hasNonNull(parts[0]) ? object.get(parts[0]) : inOtherSpelling(object, parts[0]);
+        return parts.length == 1 ? found : member(parts[0]).find(found, parts[1]);
+    }
+
+    private JsonNode inOtherSpelling(JsonNode map, String name) {
+        if (!(ofKeys() instanceof Spelling keys)) {
+            return NullNode.getInstance();
+        }
+        var key = keys.key(name);
+        return map.propertyStream()
+                .filter(one ->
+                        !one.getValue().isNull() && keys.key(one.getKey()).equals(key))
+                .min(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .orElse(NullNode.getInstance());
     }
 
     /** Returns a value with the {@linkplain Spelling#key key} in each place. */
@@ -112,7 +156,11 @@ public record Spellings(Shape shape, @Nullable Form form) {
         if (!vary()) {
             return List.of(value);
         }
-        return Stream.of(value, usual(value), withLocales(value, Locales::read), withLocales(value, Locales::asMisread))
+        return Stream.of(
+                        value,
+                        usual(value),
+                        withLocales(value, LocaleText::read),
+                        withLocales(value, Locales::asMisread))
                 .distinct()
                 .toList();
     }

@@ -7,14 +7,17 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.ZonedDateTime;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
-import kontor.kernel.model.Spelling;
 import kontor.kernel.model.Spellings;
 import kontor.kernel.text.Folding;
 import kontor.kernel.text.TimeText;
+import kontor.sdk.spi.Spelling;
 import kontor.sdk.words.Condition.Operator;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -25,19 +28,41 @@ public final class Matching {
 
     /** Whether an entity that exists matches. */
     public static boolean test(Filter filter, NounModel noun, String id, EntityState entity) {
+        return prepare(filter, noun).test(id, entity);
+    }
+
+    /** Returns the test of an id and its entity, for many rows: it looks up each field and converts each operand once. */
+    @ApiStatus.Internal
+    public static BiPredicate<String, EntityState> prepare(Filter filter, NounModel noun) {
         return switch (filter) {
-            case Filter.All(var all) -> all.stream().allMatch(one -> test(one, noun, id, entity));
-            case Filter.Any(var any) -> any.stream().anyMatch(one -> test(one, noun, id, entity));
-            case Filter.Not(var not) -> !test(not, noun, id, entity);
+            case Filter.All(var all) -> {
+                var tests = all.stream().map(one -> prepare(one, noun)).toList();
+                yield (id, entity) -> tests.stream().allMatch(one -> one.test(id, entity));
+            }
+            case Filter.Any(var any) -> {
+                var tests = any.stream().map(one -> prepare(one, noun)).toList();
+                yield (id, entity) -> tests.stream().anyMatch(one -> one.test(id, entity));
+            }
+            case Filter.Not(var not) -> prepare(not, noun).negate();
             case Filter.Compare(var field, var operator, var value) -> {
-                var spellings = Spellings.of(noun.shape()).at(field);
-                yield compare(
-                        Filters.shape(noun, field),
-                        operator,
-                        spellings.keyed(value(entity, id, field)),
-                        operand(spellings, operator, value));
+                var shape = Filters.shape(noun, field);
+                var values = compared(noun, field);
+                var operand = operand(Spellings.of(noun.shape()).at(field), operator, value);
+                yield (id, entity) -> compare(shape, operator, values.apply(id, entity), operand);
             }
         };
+    }
+
+    /** Returns the reader of a field's value as it is compared and sorted, given an id and its entity. */
+    @ApiStatus.Internal
+    public static BiFunction<String, EntityState, JsonNode> compared(NounModel noun, String path) {
+        var record = Spellings.of(noun.shape());
+        var spellings = record.at(path);
+        if (record.hasSpelledKey(path)) {
+            return (_, entity) ->
+                    spellings.keyed(record.find(Objects.requireNonNullElse(entity.state(), Json.object()), path));
+        }
+        return (id, entity) -> spellings.keyed(value(entity, id, path));
     }
 
     /** Returns an operand as it is compared with the {@linkplain Spellings#keyed keyed} value of its field. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
@@ -18,11 +19,13 @@ import org.jspecify.annotations.Nullable;
 public final class RowOrder {
     private final List<Sort<?>> sorts;
     private final List<@Nullable Shape> shapes = new ArrayList<>();
+    private final List<BiFunction<String, EntityState, JsonNode>> values = new ArrayList<>();
 
     /** Creates the order for a list of sort fields; an empty list orders by id alone. */
     public RowOrder(NounModel noun, List<Sort<?>> sorts) {
         this.sorts = sorts;
         sorts.forEach(sort -> shapes.add(Filters.shape(noun, sort.field())));
+        sorts.forEach(sort -> values.add(Matching.compared(noun, sort.field())));
     }
 
     /** A row's place in the order: the values of the sort fields, and its id. */
@@ -51,7 +54,7 @@ public final class RowOrder {
     /** Returns the place of an entity. */
     public Place place(String id, EntityState entity) {
         var keys = new ArrayList<JsonNode>();
-        sorts.forEach(sort -> keys.add(Matching.value(entity, id, sort.field())));
+        values.forEach(value -> keys.add(value.apply(id, entity)));
         return new Place(keys, id);
     }
 

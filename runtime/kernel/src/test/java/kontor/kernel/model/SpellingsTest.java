@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import kontor.sdk.spi.Spelling;
 import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +64,25 @@ class SpellingsTest {
         assertThat(Fit.whole(stored, SHOP, "").problems())
                 .extracting(Problem::pointer)
                 .containsExactly("/accepts/0");
+    }
+
+    @Test
+    void aKeyOfAMapIsFoundInAnySpellingAndItsOwnComesFirst() {
+        var shop = Json.parse("""
+                {"titles":{"de_DE":"java","de-DE":"tag","fr-FR":null,"fr_FR":"french"}}""");
+
+        assertThat(List.of("de_DE", "de-DE", "DE-de", "fr-FR", "de"))
+                .map(key -> Spellings.of(SHOP).find(shop, "titles." + key).asText())
+                .containsExactly("java", "tag", "tag", "french", "null");
+    }
+
+    @Test
+    void aPartOfARecordDoesNotAnswerForTheWhole() {
+        var part = new Shape.Struct(Shop.class, SHOP.fields().subList(0, 1), false);
+
+        assertThat(List.of(part, SHOP, SHOP, part))
+                .map(shape -> Spellings.of(shape).vary())
+                .containsExactly(false, true, true, false);
     }
 
     @Test

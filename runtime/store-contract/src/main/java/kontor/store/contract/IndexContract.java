@@ -187,7 +187,24 @@ public abstract class IndexContract {
                             .map(where -> await(
                                     store.count("Reader", Filters.parse(Json.parse(where.replace('\'', '"')), noun)))))
                     .containsExactly(9L, 3L, 1L);
+            assertSortsAndPathsTakeEverySpelling(store, noun);
         }
+    }
+
+    private static void assertSortsAndPathsTakeEverySpelling(Store store, NounModel noun) {
+        assertThat(sorted(store, noun, "language"))
+                .isEqualTo("empty r00 r01 r02 r30 r31 r32 r40 r41 r42 r10 r11 r12 r20 r21 r22");
+        assertThat(sorted(store, noun, "-price.currency"))
+                .isEqualTo("r20 r21 r22 r10 r11 r12 r30 r31 r32 r00 r01 r02 r40 r41 r42 empty");
+        assertThat(sorted(store, noun, "-names.zh-Hant-TW")).startsWith("r10 r11 r12 empty r00");
+        var named = Filters.parse(Json.object().put("names.de-de", "x"), noun);
+        assertThat(await(store.ids("Reader", named, null, 20))).containsExactly("r00", "r01", "r02");
+    }
+
+    private static String sorted(Store store, NounModel noun, String sort) {
+        var rows = Store.Page.all(
+                cursor -> await(store.rows(noun.name(), Filter.EVERY, Filters.sorts(sort, noun), 2, cursor)));
+        return String.join(" ", rows.map(Store.EntityRow::id).toList());
     }
 
     /** Returns conditions that each demand the locale or the currency of a row. */

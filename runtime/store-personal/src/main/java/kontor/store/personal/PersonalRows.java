@@ -91,11 +91,13 @@ final class PersonalRows {
     /** Passes the matching rows to a visitor, a page at a time in the order of their ids, for as long as it returns true. */
     void scan(Filter where, Predicate<List<EntityRow>> visitor) {
         var plain = plainPart(where);
+        var test = Matching.prepare(where, noun);
         String cursor = null;
         do {
             var page = unsealed(plain, List.of(), PAGE, cursor);
-            var continues = visitor.test(
-                    page.items().stream().filter(row -> matches(where, row)).toList());
+            var continues = visitor.test(page.items().stream()
+                    .filter(row -> test.test(row.id(), row.entity()))
+                    .toList());
             cursor = continues ? page.cursor() : null;
         } while (cursor != null);
     }
@@ -183,8 +185,9 @@ final class PersonalRows {
         Comparator<EntityRow> order = (_, _) -> 0;
         for (var sort : Stream.concat(sorts.stream(), Stream.of(new Sort<>("id", false)))
                 .toList()) {
+            var values = Matching.compared(noun, sort.field());
             Comparator<EntityRow> byField =
-                    (a, b) -> compare(sort.field(), value(a, sort.field()), value(b, sort.field()));
+                    (a, b) -> compare(sort.field(), values.apply(a.id(), a.entity()), values.apply(b.id(), b.entity()));
             order = order.thenComparing(sort.descending() ? byField.reversed() : byField);
         }
         return order;

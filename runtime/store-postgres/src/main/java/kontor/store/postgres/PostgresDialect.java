@@ -4,16 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.Arrays;
 import java.util.List;
 import kontor.kernel.model.Shape;
-import kontor.kernel.model.Spelling;
 import kontor.kernel.model.Spellings;
 import kontor.kernel.text.AsciiCase;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.MailAddress;
 import kontor.kernel.where.Matching;
+import kontor.sdk.spi.Spelling;
 import kontor.sdk.words.Condition.Operator;
 import kontor.store.sql.Days;
 import kontor.store.sql.Dialect;
@@ -178,11 +177,8 @@ record PostgresDialect(NounTable of, List<FieldColumn> inIndex, int length, Sql 
         if (column.kind() != FieldColumn.Kind.JSON) {
             throw of.unknown(path);
         }
-        var node = Sql.of(column.comparable());
-        for (var part : Arrays.stream(path.split("\\.", -1)).skip(1).toList()) {
-            node = Sql.of(node, " -> ", Sql.value(part), "::text");
-        }
-        return node;
+        return SpelledValues.at(
+                Sql.of(column.comparable()), Spellings.of(of.noun().shape()), path);
     }
 
     private Sql key(String path) {
@@ -193,6 +189,9 @@ record PostgresDialect(NounTable of, List<FieldColumn> inIndex, int length, Sql 
     // Lists and objects have no order, and sort as a missing value does.
     @Override
     public Sql sortKey(String path) {
+        if (Spellings.of(of.noun().shape()).at(path).own() instanceof Spelling own) {
+            return Sql.of("(", spelledKey(path, own), " COLLATE \"C\")");
+        }
         var node = node(path);
         return Sql.of("((CASE jsonb_typeof(", node, ") WHEN 'string' THEN ", node, " #>> '{}' END) COLLATE \"C\")");
     }
@@ -237,7 +236,7 @@ record PostgresDialect(NounTable of, List<FieldColumn> inIndex, int length, Sql 
                         "NOT ",
                         amongInside(
                                 compare.field(), spellings, value.valueStream().toList()));
-            case CONTAINS -> SpelledValues.contains(of.holding(compare.field()), compare, spellings);
+            case CONTAINS -> SpelledValues.contains(of, compare, spellings);
             case GT, GTE, LT, LTE, EXISTS, STARTS_WITH, MATCHES -> test(compare, stored);
         };
     }
@@ -245,7 +244,7 @@ record PostgresDialect(NounTable of, List<FieldColumn> inIndex, int length, Sql 
     private Sql amongInside(String path, Spellings spellings, List<JsonNode> values) {
         var present = values.stream().filter(value -> !value.isNull()).toList();
         var missing = present.size() == values.size() ? Sql.of("FALSE") : Sql.of(key(path), " IS NULL");
-        return Sql.of("(", missing, " OR ", SpelledValues.among(of.holding(path), path, spellings, present), ")");
+        return Sql.of("(", missing, " OR ", SpelledValues.among(of, path, spellings, present), ")");
     }
 
     private Sql test(Filter.Compare compare, Sql stored) {

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import kontor.kernel.model.Json;
-import kontor.kernel.model.Spelling;
 import kontor.kernel.model.Spellings;
 import kontor.kernel.where.Filter;
+import kontor.sdk.spi.Spelling;
 import kontor.store.sql.Sql;
 
 /**
@@ -36,19 +36,19 @@ final class SpelledValues {
     }
 
     /** Returns whether the list or record at a path of a column is one of some values, which are keyed and not null. */
-    static Sql among(FieldColumn column, String path, Spellings spellings, List<JsonNode> values) {
+    static Sql among(NounTable table, String path, Spellings spellings, List<JsonNode> values) {
         var compared = new SpelledValues();
         var each = values.stream()
                 .map(value -> compared.same(Sql.of("v.j"), spellings, value))
                 .toList();
-        return exists(column, path, joined(each, " OR ", "FALSE"));
+        return exists(table, path, joined(each, " OR ", "FALSE"));
     }
 
     /** Returns whether the list in a field has the operand, which is keyed, as an element. */
-    static Sql contains(FieldColumn column, Filter.Compare compare, Spellings spellings) {
+    static Sql contains(NounTable table, Filter.Compare compare, Spellings spellings) {
         var same = new SpelledValues().same(Sql.of("e.j"), spellings.element(), compare.value());
         return exists(
-                column,
+                table,
                 compare.field(),
                 ifType(
                         Sql.of("v.j"),
@@ -56,15 +56,38 @@ final class SpelledValues {
                         Sql.of("EXISTS (SELECT FROM jsonb_array_elements(v.j) e(j) WHERE ", same, ")")));
     }
 
-    private static Sql exists(FieldColumn column, String path, Sql condition) {
-        var node = Sql.of("p.j");
-        var parts = List.of(path.split("\\.", -1));
-        for (var part : parts.subList(1, parts.size())) {
-            node = Sql.of(node, " -> ", Sql.value(part), "::text");
+    /** Returns the value at a path, given the JSON of its first field; see {@link Spellings#find}. */
+    static Sql at(Sql field, Spellings record, String path) {
+        var parts = path.split("\\.", -1);
+        var node = field;
+        var spellings = record.member(parts[0]);
+        for (int i = 1; i < parts.length; i++) {
+            node = spellings.ofKeys() instanceof Spelling keys
+                    ? member(node, keys, parts[i])
+                    : Sql.of(node, " -> ", text(parts[i]));
+            spellings = spellings.member(parts[i]);
         }
+        return node;
+    }
+
+    private static Sql member(Sql map, Spelling keys, String name) {
+        return Sql.of(
+                "(SELECT s.j FROM (SELECT ",
+                map,
+                ") o(j), jsonb_each(CASE jsonb_typeof(o.j) WHEN 'object' THEN o.j END) s(k, j) WHERE s.j <> 'null' AND ",
+                key(keys, Sql.of("s.k")),
+                " = ",
+                text(keys.key(name)),
+                " ORDER BY s.k <> ",
+                text(name),
+                ", s.k COLLATE \"C\" LIMIT 1)");
+    }
+
+    private static Sql exists(NounTable table, String path, Sql condition) {
+        var node = at(Sql.of("p.j"), Spellings.of(table.noun().shape()), path);
         return Sql.of(
                 "EXISTS (SELECT FROM ",
-                ReportValues.parsed(column.quoted()),
+                ReportValues.parsed(table.holding(path).quoted()),
                 " p(j), LATERAL (SELECT ",
                 node,
                 ") v(j) WHERE ",

@@ -106,21 +106,20 @@ final class MemoryEntities implements VectorScan {
     }
 
     private void eachMatching(String noun, Filter where, BiConsumer<String, Row> rows) {
-        var model = nouns.get(noun);
+        var test = Matching.prepare(where, nouns.get(noun));
         entities.load(noun, where);
         entities.of(noun).forEach((id, row) -> {
-            if (row.state.exists() && Matching.test(where, model, id, row.state)) {
+            if (row.state.exists() && test.test(id, row.state)) {
                 rows.accept(id, row);
             }
         });
     }
 
     List<String> ids(String noun, Filter where, @Nullable String after, int limit) {
-        var model = nouns.get(noun);
+        var test = Matching.prepare(where, nouns.get(noun));
         entities.load(noun, where);
         return entities.of(noun).tailMap(after == null ? "" : after, after == null).entrySet().stream()
-                .filter(row -> row.getValue().state.exists()
-                        && Matching.test(where, model, row.getKey(), row.getValue().state))
+                .filter(row -> row.getValue().state.exists() && test.test(row.getKey(), row.getValue().state))
                 .limit(limit)
                 .map(Map.Entry::getKey)
                 .toList();

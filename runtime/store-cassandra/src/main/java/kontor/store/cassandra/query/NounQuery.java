@@ -10,12 +10,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kontor.kernel.backend.Parallel;
+import kontor.kernel.entity.EntityState;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Matching;
@@ -50,6 +52,7 @@ public final class NounQuery {
     private final Cql cql;
     private final NounTable table;
     private final Filter filter;
+    private final BiPredicate<String, EntityState> test;
     private final IndexFilter where;
     private final Selection selection;
     private final ReadBudget budget;
@@ -62,6 +65,7 @@ public final class NounQuery {
         this.cql = cql;
         this.table = table;
         this.filter = filter;
+        this.test = Matching.prepare(filter, table.noun());
         this.where = IndexFilter.of(table, filter);
         this.selection = selection;
         this.budget = budget;
@@ -113,8 +117,7 @@ public final class NounQuery {
         if (!NounTable.exists(row)) {
             return false;
         }
-        return where.matchesAll()
-                || Matching.test(filter, table.noun(), NounTable.id(row), table.entity(selection, row));
+        return where.matchesAll() || test.test(NounTable.id(row), table.entity(selection, row));
     }
 
     // --- by id

@@ -77,28 +77,32 @@ public final class SqliteDialect implements Dialect {
     @Override
     public Sql test(Filter.Compare compare) {
         var column = holding(compare.field());
-        return call(column, field -> {
-            var state = Json.object();
-            state.set(column.field(), field);
-            var entity = new EntityState(1, null, null, false, state, "");
-            return Matching.test(compare, table.noun(), column.field().equals("id") ? field.asText() : "", entity)
-                    ? 1L
-                    : 0L;
-        });
+        var test = Matching.prepare(compare, table.noun());
+        return call(
+                column,
+                field -> test.test(column.field().equals("id") ? field.asText() : "", with(column, field)) ? 1L : 0L);
+    }
+
+    private static EntityState with(NounColumn column, JsonNode field) {
+        return new EntityState(1, null, null, false, Json.object().set(column.field(), field), "");
     }
 
     @Override
     public Sql sortKey(String path) {
         var shape = Filters.shape(table.noun(), path);
-        if (shape != null && NounColumn.kind(shape) != NounColumn.Kind.JSON) {
-            return call(path, new NounColumn(path, shape, NounColumn.kind(shape), path, false)::key);
-        }
-        // Any JSON: numbers sort before text, and other values have no order.
-        return call(
-                path,
-                value -> value.isNumber()
-                        ? "n" + DecimalKey.of(value.decimalValue())
-                        : value.isTextual() ? "t" + value.textValue() : null);
+        var column = holding(path);
+        var values = Matching.compared(table.noun(), path);
+        Function<JsonNode, @Nullable Object> key = shape != null && NounColumn.kind(shape) != NounColumn.Kind.JSON
+                ? new NounColumn(path, shape, NounColumn.kind(shape), path, false)::key
+                : SqliteDialect::keyOfAny;
+        return call(column, field -> key.apply(values.apply("", with(column, field))));
+    }
+
+    // Numbers sort before text, and other values have no order.
+    private static @Nullable Object keyOfAny(JsonNode value) {
+        return value.isNumber()
+                ? "n" + DecimalKey.of(value.decimalValue())
+                : value.isTextual() ? "t" + value.textValue() : null;
     }
 
     @Override

@@ -1,8 +1,7 @@
-package kontor.kernel.model;
+package kontor.sdk.spi;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import kontor.kernel.text.AsciiCase;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -45,7 +44,10 @@ public enum Spelling {
 
     /** Returns a text, or a part of one, in lower case and with hyphens for underscores. */
     public static String folded(String text) {
-        return AsciiCase.lower(text).replace('_', '-');
+        var folded = new StringBuilder(text.length());
+        // A database changes the case of ASCII letters only.
+        text.chars().forEach(one -> folded.append((char) (one < 0x80 ? Character.toLowerCase(one) : one)));
+        return folded.toString().replace('_', '-');
     }
 
     /** Returns the text that all spellings of a value share. */
