@@ -395,7 +395,8 @@ public final class Ingress implements AutoCloseable {
         routes.addAll(new SearchRoutes(context::rows, embedder).routes());
         routes.addAll(new DbRoutes(context, liveRoutes).routes());
         routes.addAll(writes.routes());
-        routes.addAll(new ImportRoutes(context).routes());
+        routes.addAll(new ImportRoutes(context, noun -> jobs instanceof JobWorker worker && worker.mayHaveRemoved(noun))
+                .routes());
         routes.addAll(new TableRoutes(context, liveRoutes).routes());
         routes.addAll(new HistoryRoutes(context, versions).routes());
         routes.addAll(new TransactionRoutes(context).routes());

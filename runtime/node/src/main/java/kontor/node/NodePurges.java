@@ -3,6 +3,7 @@ package kontor.node;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -15,6 +16,7 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store;
 import kontor.kernel.purge.PurgeHost;
 import kontor.kernel.purge.RetentionPeriods;
+import kontor.kernel.release.Catalog;
 import kontor.kernel.run.RunHost;
 import kontor.pekko.PekkoNode;
 import kontor.store.cut.WatchedWrites;
@@ -53,6 +55,16 @@ record NodePurges(NodeParts parts, PekkoNode pekko, NodeEntry entry, Runnable ch
     @Override
     public Instant now() {
         return PekkoNode.dueUntil();
+    }
+
+    @Override
+    public Instant deployedAt() {
+        var inventory = Objects.requireNonNull(parts.deployments().deployed().inventory());
+        return inventory
+                .catalog()
+                .release(model().release())
+                .map(Catalog.Release::deployedAt)
+                .orElse(Instant.MAX);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package kontor.node.cli;
 
+import java.util.LinkedHashMap;
 import kontor.kernel.model.Json;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
@@ -21,14 +22,25 @@ final class Deletions {
         var all = Json.object().put("count", 0L);
         var sample = all.putArray("sample");
         var runs = all.putArray("runs");
+        var warnings = new LinkedHashMap<String, String>();
         Paging.everyAnswer(client, preview, page -> {
             all.put("count", all.path("count").asLong() + page.path("count").asLong());
             page.path("sample").valueStream().limit(SAMPLE - sample.size()).forEach(sample::add);
             page.path("runs").forEach(runs::add);
             page.path("undecided")
                     .forEach(id -> all.withArrayProperty("undecided").add(id));
+            if (page.has("withoutValue")) {
+                all.put(
+                        "withoutValue",
+                        all.path("withoutValue").asLong()
+                                + page.get("withoutValue").asLong());
+            }
             if (page.has("warning")) {
-                all.set("warning", page.get("warning"));
+                // Pages repeat some warnings, and only the last ones have those about deleted entities.
+                for (var one : page.get("warning").asText().split("\\. (?=KON-\\d)", -1)) {
+                    warnings.putIfAbsent(one.split(" ", 2)[0], one);
+                }
+                all.put("warning", String.join(". ", warnings.values()));
             }
             progress.update(all.path("count") + " so far");
         });
@@ -39,6 +51,14 @@ final class Deletions {
         }
         command.out()
                 .println(all.path("count") + " " + what + (sample.isEmpty() ? "" : ", such as " + Json.text(sample)));
+        if (all.has("undecided")) {
+            command.out()
+                    .println("deleted entities among them that are skipped: "
+                            + all.get("undecided").size());
+        }
+        if (all.has("withoutValue")) {
+            command.out().println("deleted entities that are left because of a null: " + all.get("withoutValue"));
+        }
         if (all.has("warning")) {
             command.out().println("warning: " + Text.of(all, "warning"));
         }

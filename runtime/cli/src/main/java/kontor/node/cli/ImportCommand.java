@@ -92,6 +92,12 @@ final class ImportCommand extends NodeCommand {
     private boolean overwriteEdits;
 
     @Option(
+            names = "--hold-new",
+            description =
+                    "Refuse the rows with unknown ids, if entities of the noun may have been purged or have expired.")
+    private boolean holdNew;
+
+    @Option(
             names = "--refused",
             paramLabel = "FILE",
             description = "The file for refused rows and their reasons; next to the input by default.")
@@ -265,7 +271,7 @@ final class ImportCommand extends NodeCommand {
     }
 
     private int upload(NodeClient client, ImportFile input) throws IOException {
-        var job = new ImportUploader.Job(noun, String.valueOf(file.getFileName()), dryRun, noRules, edits());
+        var job = new ImportUploader.Job(noun, String.valueOf(file.getFileName()), dryRun, noRules, edits(), holdNew);
         try (var refusals = input.refused(refused)) {
             var tally = new ImportTally(input, dryRun && refused == null ? null : refusals, dryRun, err());
             var uploads = new ImportUploader(client, job, input, tally::add);

@@ -187,6 +187,32 @@ class ImportEditsTest {
     }
 
     @Test
+    void afterAPurgeTheRowsThatMayBeComingBackAreNamedAndCanBeHeldBack() throws IOException {
+        try (var own = TestNode.start(folder.resolve("data"), Map.of(), CLUB.jar(folder))) {
+            current = new CommandRunner(own.url());
+            assertThat(imported("id,status\ng1,active\ng2,active\n").path("perhapsPurged"))
+                    .isEmpty();
+            assertThat(current.call("purge", "Member", "--where", "{\"id\":\"g1\"}", "--yes")
+                            .exit())
+                    .isEqualTo(ExitCode.OK);
+            // Nothing tells g3 from an entity whose tombstone is gone.
+            var file = "id,status\ng1,active\ng2,paused\ng3,active\n";
+
+            assertThat(current.call(command(file, "--keep-edits", "--dry-run")).out())
+                    .contains("KON-1817", "purged or has expired: 1 ('g3')", "--hold-new");
+            var held = imported(file, "--keep-edits", "--hold-new");
+
+            assertThat(List.of("created", "changed", "kept", "refused"))
+                    .map(count -> held.get(count).asInt())
+                    .containsExactly(0, 1, 1, 1);
+            assertThat(imported(Files.readString(folder.resolve("members.refused.csv")))
+                            .get("perhapsPurged"))
+                    .hasToString("[\"g3\"]");
+            assertThat(imported(file, "--keep-edits").get("perhapsPurged")).isEmpty();
+        }
+    }
+
+    @Test
     void editionTwoRefusesToUndoEditsAlsoAfterARenameAndAMigration() throws IOException {
         var data = folder.resolve("data");
         try (var first = TestNode.start(data, Map.of(), CLUB.jar(folder))) {

@@ -31,6 +31,12 @@ public record Parameter(String in, String schema, String description) {
             Map.entry(
                     "edits",
                     new Parameter("query", "string", "keep or overwrite what was written in Kontor, not by an import")),
+            Map.entry(
+                    "holdNew",
+                    new Parameter(
+                            "query",
+                            "boolean",
+                            "Refuses the rows with unknown ids, if entities of the noun may have been purged or have expired")),
             Map.entry("columns", new Parameter("query", "string", "Fields, comma-separated; all by default")),
             Map.entry("sum", new Parameter("query", "string", "The numeric fields to add up, comma-separated")),
             Map.entry(

@@ -4,6 +4,7 @@ import static kontor.kernel.port.Futures.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,12 +23,14 @@ import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.model.Translation;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Matching;
+import kontor.sdk.words.Condition.Operator;
 
 /** The last values of a deleted entity, with those that migrations would have given it. Migrations write only to rows. Blocks. */
 final class DeletedValues {
     private final NounModel noun;
     private final String id;
     private final EntityState entity;
+    private final EntityState asWritten;
     private final ObjectNode values;
 
     /** The last value that an event has given each field. */
@@ -36,24 +39,39 @@ final class DeletedValues {
     /** The fields that no event has changed since the creation. */
     private final Set<String> asCreated = new HashSet<>();
 
+    /** The fields whose last value is that of a migration. */
+    private final Set<String> filled = new HashSet<>();
+
     private final Set<String> unknown = new HashSet<>();
+
+    /** The optional fields that are younger than the deletion. A rule may have given the rows a value. */
+    private final Set<String> missed = new HashSet<>();
+
+    /** The fields whose migration has written another value than it computes now. Either may be the right one. */
+    private final Set<String> doubtful = new HashSet<>();
 
     private DeletedValues(NounModel noun, String id, EntityState stored) {
         this.noun = noun;
         this.id = id;
         this.values = Entities.normal(noun, Objects.requireNonNull(stored.state()));
-        this.entity =
-                new EntityState(stored.version(), stored.createdAt(), stored.updatedAt(), true, values, stored.hash());
+        this.entity = holding(stored, values);
+        this.asWritten = holding(stored, values.deepCopy());
     }
 
-    static Verdict judge(HistorySource store, NounModel noun, String id, EntityState stored, Filter where) {
+    private static EntityState holding(EntityState stored, ObjectNode values) {
+        return new EntityState(stored.version(), stored.createdAt(), stored.updatedAt(), true, values, stored.hash());
+    }
+
+    /** Returns the values of an entity, as far as a condition needs them. */
+    static DeletedValues of(
+            HistorySource store, NounModel noun, String id, EntityState stored, Filter where, Instant deployedAt) {
         var deleted = new DeletedValues(noun, id, stored);
         if (where.fields()
                 .map(path -> noun.shape().field(rootOf(path)))
-                .anyMatch(one -> one != null && deleted.mayLack(one))) {
-            deleted.complete(await(new PastState(store, noun, id).events(stored.version())));
+                .anyMatch(one -> one != null && (deleted.mayLack(one) || deleted.isEmpty(one)))) {
+            deleted.complete(await(new PastState(store, noun, id).events(stored.version())), deployedAt);
         }
-        return deleted.test(where);
+        return deleted;
     }
 
     private static String rootOf(String path) {
@@ -70,19 +88,38 @@ final class DeletedValues {
         return value.isNull() && field.required() && !noun.shape().isPersonal(field);
     }
 
-    private void complete(List<EntityEvent> events) {
+    private boolean isEmpty(FieldShape field) {
+        return !field.required() && values.path(field.name()).isNull();
+    }
+
+    private void complete(List<EntityEvent> events, Instant deployedAt) {
         events.forEach(this::note);
+        noun.fields().stream()
+                .filter(field -> !mayLack(field) && isEmpty(field) && isUnset(field))
+                .forEach(field -> missed.add(field.name()));
         noun.fields().stream()
                 .filter(field -> mayLack(field) && (isUnset(field) || isCreatedEmpty(field)))
                 .forEach(field -> unknown.add(field.name()));
-        FieldMigration.all(noun.shape()).stream()
-                .filter(migration -> unknown.contains(migration.field()))
-                .forEach(this::compute);
+        // The next attempt corrects the values of a fill that was cut off, but only in rows. A history does not say
+        // which attempt has finished.
+        boolean mayHaveDrafts = Objects.requireNonNull(entity.updatedAt()).isBefore(deployedAt);
+        for (var migration : FieldMigration.all(noun.shape())) {
+            if (unknown.contains(migration.field())) {
+                compute(migration);
+            } else if (mayHaveDrafts && filled.contains(migration.field())) {
+                recompute(migration);
+            }
+        }
     }
 
     private void note(EntityEvent event) {
         for (var member : Translation.members(noun.shape(), event.change()).properties()) {
             written.put(member.getKey(), member.getValue());
+            if (event.isFill()) {
+                filled.add(member.getKey());
+            } else {
+                filled.remove(member.getKey());
+            }
             if (event.kind() == EntityEvent.Kind.CREATED) {
                 asCreated.add(member.getKey());
             } else {
@@ -105,7 +142,7 @@ final class DeletedValues {
     }
 
     private void compute(FieldMigration migration) {
-        if (migration.reads().stream().anyMatch(input -> unknown.contains(input) || mayBeErased(input))) {
+        if (migration.reads().stream().anyMatch(input -> doubtful.contains(input) || cannotBeRead(input))) {
             return;
         }
         try {
@@ -119,6 +156,25 @@ final class DeletedValues {
         }
     }
 
+    private void recompute(FieldMigration migration) {
+        if (migration.reads().stream().anyMatch(this::cannotBeRead)) {
+            return;
+        }
+        try {
+            var value = migration.compute(noun.shape(), values, _ -> false);
+            if (!Equivalence.test(value, values.path(migration.field()))) {
+                values.set(migration.field(), value);
+                doubtful.add(migration.field());
+            }
+        } catch (FieldMigration.Failure e) {
+            // The written value is the only one that the entity can have had.
+        }
+    }
+
+    private boolean cannotBeRead(String input) {
+        return unknown.contains(input) || mayBeErased(input);
+    }
+
     // The person's rows were filled from the value before its erasure.
     private boolean mayBeErased(String name) {
         return noun.shape().field(name) instanceof FieldShape field
@@ -126,15 +182,32 @@ final class DeletedValues {
                 && isNull(name);
     }
 
-    private Verdict test(Filter filter) {
-        return switch (filter) {
-            case Filter.All(var all) -> all.stream().map(this::test).reduce(Verdict.MATCHES, Verdict::and);
-            case Filter.Any(var any) -> any.stream().map(this::test).reduce(Verdict.DIFFERS, Verdict::or);
-            case Filter.Not(var not) -> test(not).negated();
-            case Filter.Compare one ->
-                unknown.contains(rootOf(one.field()))
-                        ? Verdict.UNDECIDED
-                        : Verdict.of(Matching.test(one, noun, id, entity));
-        };
+    Verdict judge(Filter where) {
+        return Verdict.of(where, this::judgeOne);
+    }
+
+    /** Whether another verdict would be possible if its null fields had values. */
+    boolean dependsOnNull(Filter where) {
+        return Verdict.of(where, one -> meetsNull(one) ? Verdict.UNDECIDED : judgeOne(one)) == Verdict.UNDECIDED;
+    }
+
+    private Verdict judgeOne(Filter.Compare one) {
+        var field = rootOf(one.field());
+        if (unknown.contains(field) || (missed.contains(field) && meetsNull(one))) {
+            return Verdict.UNDECIDED;
+        }
+        boolean matches = Matching.test(one, noun, id, entity);
+        return doubtful.contains(field) && matches != Matching.test(one, noun, id, asWritten)
+                ? Verdict.UNDECIDED
+                : Verdict.of(matches);
+    }
+
+    // A comparison that asks for null is the way to select such entities.
+    private boolean meetsNull(Filter.Compare one) {
+        var asksForNull = one.operator() == Operator.EXISTS
+                || one.value().isNull()
+                || (one.value().isArray() && one.value().valueStream().anyMatch(JsonNode::isNull));
+        return !asksForNull
+                && Matching.compared(noun, one.field()).apply(id, entity).isNull();
     }
 }

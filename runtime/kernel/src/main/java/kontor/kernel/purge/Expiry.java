@@ -33,7 +33,7 @@ public final class Expiry {
     public long run(NounModel noun) {
         var periods = host.periods();
         var name = noun.firstName();
-        if (!periods.byName().containsKey(name) && !periods.purged().contains(name)) {
+        if (!periods.mayHaveRemoved(noun)) {
             return 0;
         }
         var now = host.now();

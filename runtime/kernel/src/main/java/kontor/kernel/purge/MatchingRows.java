@@ -29,25 +29,31 @@ import org.jspecify.annotations.Nullable;
  * judged are listed too, so that nobody overlooks them. All calls block.
  *
  * @param cutoff the instant of {@link #olderThan}; null for any other condition
+ * @param deployedAt a time by which the noun's migrations had filled all rows
  */
 @ApiStatus.Internal
 public record MatchingRows(
         Queries store,
         NounModel noun,
         Filter where,
-        @Nullable Instant cutoff) {
+        @Nullable Instant cutoff,
+        Instant deployedAt) {
     private static final int PAGE = 500;
     private static final String LIVE = "r";
     private static final String FILLED = "f";
     private static final String DELETED = "d";
 
     public MatchingRows(Queries store, NounModel noun, Filter where) {
-        this(store, noun, where, null);
+        this(store, noun, where, null, Instant.MAX);
+    }
+
+    public MatchingRows(Queries store, NounModel noun, Filter where, Instant deployedAt) {
+        this(store, noun, where, null, deployedAt);
     }
 
     /** Returns those that were last written before an instant, other than by a migration. */
     public static MatchingRows olderThan(Queries store, NounModel noun, Instant cutoff) {
-        return new MatchingRows(store, noun, updated(noun, "$lt", cutoff), cutoff);
+        return new MatchingRows(store, noun, updated(noun, "$lt", cutoff), cutoff, Instant.MAX);
     }
 
     private static Filter updated(NounModel noun, String operator, Instant cutoff) {
@@ -65,6 +71,11 @@ public record MatchingRows(
 
     /** Like {@link #page(String)}, and passes on those of the ids that cannot be judged. A purge skips them. */
     public Page<String> page(@Nullable String cursor, Consumer<String> undecided) {
+        return page(cursor, undecided, _ -> {});
+    }
+
+    /** Also passes on the deleted entities that are not listed because a field is null, which a rule may have filled in the rows. */
+    public Page<String> page(@Nullable String cursor, Consumer<String> undecided, Consumer<String> withoutValue) {
         var own = cursor == null || cursor.length() <= 1 ? null : cursor.substring(1);
         if (cursor == null || cursor.startsWith(LIVE)) {
             return continued(live(own), LIVE, mayHaveEarlyFills() ? FILLED : DELETED);
@@ -75,9 +86,13 @@ public record MatchingRows(
         var page = await(store.deletedIds(noun.name(), own));
         var ids = new ArrayList<String>();
         for (var id : page.items()) {
-            var verdict = judge(id, read(id));
+            var entity = read(id);
+            var deleted = hasLastValues(entity) ? lastValues(id, entity) : null;
+            var verdict = deleted == null ? judge(id, entity) : deleted.judge(where);
             if (verdict != Verdict.DIFFERS) {
                 ids.add(id);
+            } else if (deleted != null && deleted.dependsOnNull(where)) {
+                withoutValue.accept(id);
             }
             if (verdict == Verdict.UNDECIDED) {
                 undecided.accept(id);
@@ -132,6 +147,14 @@ public record MatchingRows(
         return await(store.entity(noun.name(), id)).orElse(EntityState.NONE);
     }
 
+    private static boolean hasLastValues(EntityState entity) {
+        return entity.deleted() && !Tombstone.is(entity);
+    }
+
+    private DeletedValues lastValues(String id, EntityState entity) {
+        return DeletedValues.of(store, noun, id, entity, where, deployedAt);
+    }
+
     boolean has(String id, EntityState entity) {
         return judge(id, entity) == Verdict.MATCHES;
     }
@@ -141,7 +164,7 @@ public record MatchingRows(
             return Verdict.DIFFERS;
         }
         if (entity.deleted()) {
-            return DeletedValues.judge(store, noun, id, entity, where);
+            return lastValues(id, entity).judge(where);
         }
         return Verdict.of(
                 Matching.test(where, noun, id, entity) || (mayHaveEarlyFills() && await(isOld(id, entity.version()))));

@@ -24,6 +24,11 @@ public interface PurgeHost {
 
     Instant now();
 
+    /** Returns when the model's release became the newest, or a later time if that is not known. */
+    default Instant deployedAt() {
+        return Instant.MAX;
+    }
+
     RetentionPeriods periods();
 
     /** Returns the period of the runs of a rule that has none of its own. */

@@ -42,6 +42,11 @@ public record RetentionPeriods(Map<String, Setting> byName, Set<String> purged) 
         return new RetentionPeriods(next, purged);
     }
 
+    /** Whether entities of a noun may have been purged or have expired, at any time. */
+    public boolean mayHaveRemoved(NounModel noun) {
+        return byName.containsKey(noun.firstName()) || purged.contains(noun.firstName());
+    }
+
     public RetentionPeriods afterPurgeOf(NounModel noun) {
         var next = new TreeSet<>(purged);
         next.add(noun.firstName());

@@ -84,7 +84,7 @@ public record RowPurge(PurgeHost host, MatchingRows rows, UnfinishedRuns runs) {
             var verdict = isGivenUp ? Verdict.MATCHES : rows.judge(id, entity);
             if (verdict == Verdict.UNDECIDED) {
                 return Code.PURGE_UNDECIDED
-                        + " it was deleted without a value for a field of the condition, and none can be computed;"
+                        + " it was deleted without a certain value for a field of the condition;"
                         + " read its history, and purge it by its id or by other fields";
             }
             if (verdict == Verdict.DIFFERS

@@ -43,6 +43,7 @@ import kontor.kernel.purge.MatchingRows;
 import kontor.kernel.purge.RetentionPeriods;
 import kontor.kernel.release.Catalog;
 import kontor.kernel.release.RowFill;
+import kontor.kernel.where.Filters;
 import kontor.node.Businesses;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.memory.MemoryStore;
@@ -140,6 +141,33 @@ class RowFillTest {
         assertThat(List.of(loan("l100").version(), loan("l699").version())).containsOnly(2L);
         assertThat(number("l101", "basisPoints")).isEqualTo(600);
         assertThat(await(store.verify(_ -> {}))).isEmpty();
+    }
+
+    @Test
+    void aValueOfAFillThatWasCutOffDoesNotDecideThePurgeOfARowThatWasDeletedBeforeTheNext() {
+        put("changed", 5);
+        put("same", 5);
+        fill(_ -> {});
+        store.adopt(first.nouns());
+        put("changed", 6);
+        write(first, "changed", new EntityCommand.Delete());
+        write(first, "same", new EntityCommand.Delete());
+
+        fill(_ -> {});
+
+        assertThat(purged("{'basisPoints':500}")).containsExactly("changed?", "same");
+        assertThat(purged("{'basisPoints':600}")).containsExactly("changed?");
+        assertThat(purged("{'code':'changed500'}")).containsExactly("changed?");
+        assertThat(purged("{'basisPoints':{'$gt':100}}")).containsExactly("changed", "same");
+        assertThat(purged("{'basisPoints':700}")).isEmpty();
+    }
+
+    /** Returns the ids that a purge lists, with a question mark after each that it would skip. */
+    private List<String> purged(String where) {
+        var rows = new MatchingRows(store, loans(second), Filters.parse(json(where), loans(second)));
+        var undecided = new HashSet<String>();
+        var ids = Page.all(cursor -> rows.page(cursor, undecided::add)).toList();
+        return ids.stream().map(id -> undecided.contains(id) ? id + "?" : id).toList();
     }
 
     @Test

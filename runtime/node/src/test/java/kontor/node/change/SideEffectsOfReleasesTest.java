@@ -96,7 +96,11 @@ class SideEffectsOfReleasesTest {
             createDeleted(operator, "bike", "'owner':'b@bikes'");
             createDeleted(operator, "car", "'owner':'c@cars'");
             createDeleted(operator, "odd", "'owner':'nobody'");
+            operator.write("POST", "/db/Doc", "{'id':'sold','kind':'memo','owner':'e@boats'}");
             stage.deploy(WITH_TENANTS);
+            operator.write("PATCH", "/db/Doc/sold", "{'owner':'e@cars'}");
+            operator.write("DELETE", "/db/Doc/sold", "");
+            assertThat(purge(operator, "{'tenant':'boats','owner':'e@cars'}")).isEmpty();
             createDeleted(operator, "moved", "'owner':'d@bikes','tenant':'main','size':0");
 
             assertThat(operator.get("/db/Doc/live").get("updatedAt")).isEqualTo(created.get("updatedAt"));
@@ -125,6 +129,36 @@ class SideEffectsOfReleasesTest {
                             .get("warning")
                             .asText())
                     .contains("KON-1150", "such as car;");
+        }
+    }
+
+    @Test
+    void aPurgeNamesTheDeletedRowsThatABackfillHasMissed() throws Exception {
+        try (var stage = new Stage(folder, DOCS)) {
+            var operator = stage.operator();
+            operator.write("POST", "/db/Doc", "{'id':'live','kind':'memo','owner':'a@bikes'}");
+            createDeleted(operator, "older", "'owner':'b@bikes'");
+            stage.deploy(DOCS.edit("/*fields*/", ", @Nullable String tenant"));
+            createDeleted(operator, "empty", "'owner':'c@bikes'");
+            createDeleted(operator, "car", "'owner':'d@cars','tenant':'cars'");
+            operator.write("PATCH", "/db/Doc/live", "{'tenant':'bikes'}");
+
+            var preview = operator.get("/purge/Doc" + where("{'tenant':'bikes'}"));
+
+            assertThat(preview.path("undecided")).isEqualTo(json("['older']"));
+            assertThat(preview.path("withoutValue").asInt()).isOne();
+            assertThat(preview.path("warning").asText()).contains("such as older;", "KON-1152", "such as empty;");
+            assertThat(selected(operator, "{'tenant':'bikes'}")).containsOnly("live", "older");
+            assertThat(operator.get("/purge/Doc" + where("{'tenant':'bikes','kind':'bill'}"))
+                            .has("warning"))
+                    .isFalse();
+            assertThat(purge(operator, "{'tenant':{'$ne':'bikes'},'owner':'b@bikes'}"))
+                    .singleElement()
+                    .asString()
+                    .contains("older", "KON-1150");
+            assertThat(purge(operator, "{'tenant':null,'owner':{'$contains':'@bikes'}}"))
+                    .isEmpty();
+            assertThat(selected(operator, "{'kind':'memo'}")).containsOnly("live", "car");
         }
     }
 

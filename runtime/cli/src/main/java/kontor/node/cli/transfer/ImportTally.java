@@ -34,6 +34,7 @@ public final class ImportTally {
     private final Map<String, Long> rules = new TreeMap<>();
     private final boolean dryRun;
     private final EditedRows edited;
+    private final ReturningRows returning = new ReturningRows();
     private boolean rulesUntold;
     private long erased;
     private long printed;
@@ -51,6 +52,7 @@ public final class ImportTally {
     public void add(Item item, JsonNode outcome) {
         int which = OUTCOMES.indexOf(outcome.path("outcome").asText());
         counts[which]++;
+        returning.add(outcome);
         erased += outcome.path("erased").asBoolean() ? 1 : 0;
         outcome.path("rules").forEach(rule -> rules.merge(rule.asText(), 1L, Long::sum));
         rulesUntold |= which < OUTCOMES.indexOf("unchanged") && !outcome.has("rules");
@@ -142,7 +144,7 @@ public final class ImportTally {
         }
         var file = refusals == null ? null : refusals.file();
         return Text.count(rows(), "row") + ": " + String.join(", ", parts)
-                + edited.summary()
+                + edited.summary() + returning.summary()
                 + (erased == 0
                         ? ""
                         : "\nrows without any personal value, which are taken as erased persons and start no rules: "
@@ -176,6 +178,7 @@ public final class ImportTally {
         }
         var file = refusals == null ? null : refusals.file();
         edited.addTo(json);
+        returning.addTo(json);
         json.put("erased", erased).put("leftOut", input.leftOut()).set("refusals", firstRefusals);
         return json.put("refusedFile", file == null ? null : file.toString());
     }

@@ -53,6 +53,7 @@ public final class ImportUploader {
     private final BiConsumer<Item, JsonNode> outcomes;
     private final Deque<Batch> sent = new ArrayDeque<>();
     private final boolean noRules;
+    private final boolean holdsNew;
     private final Handovers handovers;
     private List<Item> next = new ArrayList<>();
     private long nextBytes;
@@ -65,7 +66,7 @@ public final class ImportUploader {
      *
      * @param from the file name that each row's history will show
      */
-    public record Job(String noun, String from, boolean dryRun, boolean noRules, Edits edits) {}
+    public record Job(String noun, String from, boolean dryRun, boolean noRules, Edits edits, boolean holdsNew) {}
 
     /** What is to happen to a row that would undo an edit made in Kontor. */
     public enum Edits {
@@ -87,6 +88,7 @@ public final class ImportUploader {
         this.from = job.from.substring(0, Math.min(job.from.length(), MAX_NAME));
         this.dryRun = job.dryRun;
         this.noRules = job.noRules;
+        this.holdsNew = job.holdsNew;
         this.outcomes = outcomes;
         this.handovers = new Handovers(input::mayHave);
     }
@@ -178,7 +180,11 @@ public final class ImportUploader {
         var address = noRules ? ApiPath.of("import", noun, "no-rules") : ApiPath.of("import", noun);
         try {
             var answers = new ArrayList<JsonNode>();
-            client.post(address.with("edits", asked.word), body, Map.of(), EXTRA_TIMEOUT)
+            client.post(
+                            address.with("edits", asked.word).with("holdNew", holdsNew ? "true" : null),
+                            body,
+                            Map.of(),
+                            EXTRA_TIMEOUT)
                     .body()
                     .path("items")
                     .forEach(answers::add);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import kontor.ingress.bodies.ModelBodies.Import;
 import kontor.ingress.bodies.Schema;
@@ -27,6 +28,7 @@ import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Fit;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Futures;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -42,15 +44,19 @@ public final class ImportRoutes {
     private static final Executor THREADS = Thread::startVirtualThread;
 
     private static final String HIDDEN_RULE = "(a rule that you may not read)";
-    private static final Pattern OPTION = Pattern.compile("(?i).*(rule|dry).*|(keep|overwrite)?[-_]?edits");
+    private static final Pattern OPTION =
+            Pattern.compile("(?i).*(rule|dry).*|(keep|overwrite)?[-_]?edits|hold[-_]?new");
 
     private final ApiContext context;
     private final Guard guard;
+    private final Predicate<NounModel> isPurged;
 
     @Schema(name = "Imported", required = true)
     record Imported(List<RowOutcome> items, @Nullable String cursor) {}
 
-    public ImportRoutes(ApiContext context) {
+    /** Creates the routes; {@code isPurged} says whether entities of a noun may have been purged or have expired. */
+    public ImportRoutes(ApiContext context, Predicate<NounModel> isPurged) {
+        this.isPurged = isPurged;
         this.context = context;
         this.guard = context.gateway().newGuard();
     }
@@ -67,7 +73,7 @@ public final class ImportRoutes {
     }
 
     private static Route.Doc doc(String summary) {
-        return new Route.Doc(summary, List.of("edits", "traceparent"), Import.class, 200, Imported.class);
+        return new Route.Doc(summary, List.of("edits", "holdNew", "traceparent"), Import.class, 200, Imported.class);
     }
 
     private Reply importRows(Call call, boolean noRules) {
@@ -81,12 +87,18 @@ public final class ImportRoutes {
                 call.traceparent(),
                 noRules,
                 call.query().choice("edits", Edit.Choice.class),
+                newIds(call, noun),
                 new FileRights(context, call));
         var dryRun =
                 dryRun(body) ? new DryRun(context, noun, guard, body.path("freed"), rule -> shown(call, rule)) : null;
         var outcomes = outcomes(new RowImporter(context, noun, source, dryRun), rows);
         return Reply.json(
                 200, new Imported(outcomes.stream().map(Futures::await).toList(), null));
+    }
+
+    private RowImporter.NewIds newIds(Call call, NounModel noun) {
+        var ifPurged = call.query().isTrue("holdNew") ? RowImporter.NewIds.HELD_BACK : RowImporter.NewIds.NAMED;
+        return isPurged.test(noun) ? ifPurged : RowImporter.NewIds.CERTAIN;
     }
 
     /** Imports rows concurrently, with the outcomes that they would have one after the other. */
@@ -126,7 +138,7 @@ public final class ImportRoutes {
                 throw Refusal.at(
                         Code.BODY_MISFIT,
                         "/" + Fit.escape(name),
-                        "unknown option; there is \"dryRun\", the query ?edits=keep, and the route POST /import/{noun}/no-rules");
+                        "unknown option; there is \"dryRun\", the queries ?edits=keep and ?holdNew=true, and the route POST /import/{noun}/no-rules");
             }
         });
     }

@@ -62,6 +62,7 @@ final class RowImporter {
      * @param traceparent the caller's trace context
      * @param noRules whether the writes start no rules
      * @param edits what to do with a row that would undo an edit; null leaves it to the edition
+     * @param newIds what to do with a row whose id the store does not know
      * @param files the files that the caller may name
      */
     record Source(
@@ -70,7 +71,15 @@ final class RowImporter {
             @Nullable String traceparent,
             boolean noRules,
             Edit.@Nullable Choice edits,
+            NewIds newIds,
             FileRights files) {}
+
+    /** A purge or an expiry keeps not even a hash of an id in the end, so after one any unknown id may be that of a removed entity. */
+    enum NewIds {
+        CERTAIN,
+        NAMED,
+        HELD_BACK
+    }
 
     /** An entity, and what a row would write to it. */
     record Compared(EntityState now, ObjectNode wanted, boolean isErased) {}
@@ -193,9 +202,13 @@ final class RowImporter {
             if (edit != null && edit.kind() != Edit.Kind.CREATED && protectsEdits()) {
                 return RowOutcome.refused(row, undoing(edit), null, null).with(edit);
             }
+            boolean mayReturn = now.version() == 0 && source.newIds != NewIds.CERTAIN && !row.has(Names.VERSION);
+            if (mayReturn && source.newIds == NewIds.HELD_BACK) {
+                return RowOutcome.refused(row, returning(), null, null);
+            }
             var write = source.files.admit(message(id, compared), "");
             try {
-                var outcome = change(write, now, wanted).with(edit);
+                var outcome = change(write, now, wanted).with(edit).perhapsPurgedIf(mayReturn);
                 return compared.isErased ? outcome.ofErasedPerson() : outcome;
             } catch (KontorException refusal) {
                 var owners = Code.VALUE_TAKEN.is(refusal.code()) ? owners(now, wanted) : null;
@@ -229,6 +242,13 @@ final class RowImporter {
                 Code.IMPORT_UNDOES_EDIT,
                 what + ", and the row would undo that. Say --keep-edits or --overwrite-edits"
                         + " (over HTTP, ?edits=keep or ?edits=overwrite)");
+    }
+
+    private KontorException returning() {
+        return new KontorException(
+                Code.IMPORT_MAY_UNDO_PURGE,
+                "its id is unknown, and may be that of a " + noun.name() + " that was purged or has expired."
+                        + " If the row is new, import it without --hold-new (over HTTP, without ?holdNew=true)");
     }
 
     private RowOutcome change(Message write, EntityState now, ObjectNode wanted) {

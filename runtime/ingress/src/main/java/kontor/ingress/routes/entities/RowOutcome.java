@@ -33,7 +33,12 @@ record RowOutcome(
         Boolean erased,
 
         @Schema("What the row undoes, or would have undone, of the writes that no import has made") @Omitted @Nullable
-        Edit edit) {
+        Edit edit,
+
+        @Schema("True if the row's id was unknown, and may be that of an entity that was purged or has expired")
+        @Omitted
+        @Nullable
+        Boolean perhapsPurged) {
     enum Kind {
         CREATED,
         CHANGED,
@@ -44,15 +49,23 @@ record RowOutcome(
 
     static RowOutcome taken(String id, Kind kind, long version, @Nullable List<String> rules, List<String> frees) {
         return new RowOutcome(
-                id, kind, version, null, null, null, null, rules, frees.isEmpty() ? null : frees, null, null);
+                id, kind, version, null, null, null, null, rules, frees.isEmpty() ? null : frees, null, null, null);
     }
 
     RowOutcome ofErasedPerson() {
-        return new RowOutcome(id, outcome, version, code, detail, errors, takenBy, rules, frees, true, edit);
+        return new RowOutcome(
+                id, outcome, version, code, detail, errors, takenBy, rules, frees, true, edit, perhapsPurged);
     }
 
     RowOutcome with(@Nullable Edit undone) {
-        return new RowOutcome(id, outcome, version, code, detail, errors, takenBy, rules, frees, erased, undone);
+        return new RowOutcome(
+                id, outcome, version, code, detail, errors, takenBy, rules, frees, erased, undone, perhapsPurged);
+    }
+
+    RowOutcome perhapsPurgedIf(boolean mayReturn) {
+        return mayReturn
+                ? new RowOutcome(id, outcome, version, code, detail, errors, takenBy, rules, frees, erased, edit, true)
+                : this;
     }
 
     static RowOutcome refused(
@@ -63,6 +76,17 @@ record RowOutcome(
         var id = row.path("id").asText(null);
         var errors = refusal instanceof Refusal withProblems ? withProblems.problems() : null;
         return new RowOutcome(
-                id, Kind.REFUSED, null, refusal.code(), refusal.getMessage(), errors, takenBy, rules, null, null, null);
+                id,
+                Kind.REFUSED,
+                null,
+                refusal.code(),
+                refusal.getMessage(),
+                errors,
+                takenBy,
+                rules,
+                null,
+                null,
+                null,
+                null);
     }
 }

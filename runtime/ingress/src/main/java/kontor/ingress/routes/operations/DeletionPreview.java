@@ -44,7 +44,12 @@ record DeletionPreview(
         @Schema("The deleted entities among them that the condition cannot judge. A purge skips them")
         @Omitted
         @Nullable
-        List<String> undecided) {
+        List<String> undecided,
+
+        @Schema("How many deleted entities are left out only because a field of the condition is null")
+        @Omitted
+        @Nullable
+        Integer withoutValue) {
     private static final int SAMPLE = 10;
     private static final int PAGE = 500;
     private static final int MOST_PAGES = 200;
@@ -55,19 +60,33 @@ record DeletionPreview(
     static DeletionPreview of(
             MatchingRows rows, UnfinishedRuns unfinished, RunBranches branches, @Nullable String cursor) {
         var undecided = new ArrayList<String>();
-        var ids = gather(next -> rows.page(next, undecided::add), cursor);
+        var withoutValue = new ArrayList<String>();
+        var ids = gather(next -> rows.page(next, undecided::add, withoutValue::add), cursor);
         var runs = ids.items().stream()
                 .flatMap(id -> RowPurge.runsAbout(rows, unfinished, id, run -> branches.isAbout(run, id)).stream()
                         .map(run -> new RunAbout(run.id(), run.rule(), run.state(), id)));
-        return of(ids, runs.toList(), warning(rows.noun())).withUndecided(undecided);
+        return of(ids, runs.toList(), warning(rows.noun()))
+                .withUndecided(undecided)
+                .withNulls(withoutValue);
+    }
+
+    private DeletionPreview withNulls(List<String> ids) {
+        return ids.isEmpty()
+                ? this
+                : new DeletionPreview(count, sample, runs, cursor, warning, undecided, ids.size())
+                        .warningAlso(Code.PURGE_MISSES_NULL
+                                + " the purge leaves the deleted entities in which a field of the condition is null, such as "
+                                + some(ids.stream())
+                                + "; if a rule has filled that field since their deletion, purge them by their ids, by other fields,"
+                                + " or by asking for null");
     }
 
     private DeletionPreview withUndecided(List<String> ids) {
         return ids.isEmpty()
                 ? this
-                : new DeletionPreview(count, sample, runs, cursor, warning, ids)
+                : new DeletionPreview(count, sample, runs, cursor, warning, ids, withoutValue)
                         .warningAlso(Code.PURGE_UNDECIDED
-                                + " the purge skips the entities that were deleted without a value for a field"
+                                + " the purge skips the entities that were deleted without a certain value for a field"
                                 + " of the condition, such as " + some(ids.stream())
                                 + "; read their histories, and purge them by their ids or by other fields");
     }
@@ -99,7 +118,7 @@ record DeletionPreview(
 
     private DeletionPreview warningAlso(String more) {
         return new DeletionPreview(
-                count, sample, runs, cursor, warning == null ? more : warning + ". " + more, undecided);
+                count, sample, runs, cursor, warning == null ? more : warning + ". " + more, undecided, withoutValue);
     }
 
     private static @Nullable String warning(NounModel noun) {
@@ -131,7 +150,13 @@ record DeletionPreview(
 
     private static DeletionPreview of(Page<String> ids, List<RunAbout> runs, @Nullable String warning) {
         return new DeletionPreview(
-                ids.items().size(), ids.items().stream().limit(SAMPLE).toList(), runs, ids.cursor(), warning, null);
+                ids.items().size(),
+                ids.items().stream().limit(SAMPLE).toList(),
+                runs,
+                ids.cursor(),
+                warning,
+                null,
+                null);
     }
 
     private static Page<String> gather(Function<@Nullable String, Page<String>> pages, @Nullable String from) {

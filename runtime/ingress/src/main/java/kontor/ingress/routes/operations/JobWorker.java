@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import kontor.kernel.job.JobStore;
 import kontor.kernel.job.RunJob;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Queries;
@@ -61,6 +62,11 @@ public final class JobWorker implements AutoCloseable {
         this.clock = clock;
         this.timeline = timeline.marked(Integer.toString(timeline.moves()));
         this.clustered = clustered;
+    }
+
+    /** Whether entities of a noun may have been purged or have expired. Blocks. */
+    public boolean mayHaveRemoved(NounModel noun) {
+        return purges.periods().mayHaveRemoved(noun);
     }
 
     PurgeHost purges() {

@@ -32,7 +32,7 @@ record PurgeItems(RowPurge purge, RunBranches branches, RunJob job, boolean canc
         if (!(host.model().noun(asked.noun()) instanceof NounModel noun)) {
             throw new KontorException(Code.INVALID_PARAMETER, "the noun " + asked.noun() + " is gone");
         }
-        var rows = new MatchingRows(host.store(), noun, Filters.parse(asked.where(), noun));
+        var rows = new MatchingRows(host.store(), noun, Filters.parse(asked.where(), noun), host.deployedAt());
         return new PurgeItems(new RowPurge(host, rows, runs), branches, job, asked.cancels());
     }
 

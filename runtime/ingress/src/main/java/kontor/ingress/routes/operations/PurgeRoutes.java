@@ -86,7 +86,8 @@ record PurgeRoutes(ApiContext context, JobsRoutes jobs) {
                                     + "; give one, or --all (all=true) if all rows are meant"
                             : "both a condition and 'all' are given; expected one of them");
         }
-        return new MatchingRows(context.store(), noun, where);
+        return new MatchingRows(
+                context.store(), noun, where, jobs.worker().purges().deployedAt());
     }
 
     /** Whether a condition excludes nothing, as one does that a script has built from unset variables. */
