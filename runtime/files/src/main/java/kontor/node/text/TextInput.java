@@ -153,12 +153,21 @@ public final class TextInput {
 
     private void refuseBinary(byte[] start) {
         int controls = 0;
-        for (var one : start) {
-            controls += one >= 0 && one < '\t' ? 1 : 0;
+        for (int i = 0; i < start.length; i++) {
+            controls += start[i] >= 0 && start[i] < '\t' && !isBit(start, i) ? 1 : 0;
         }
         if (controls > 2 && controls * 64 > start.length) {
             throw refused("it is not text: from line 1 on it has binary data");
         }
+    }
+
+    // MySQL writes a BIT(1) as its byte, alone in a cell.
+    private static boolean isBit(byte[] text, int at) {
+        return text[at] <= 1 && isCellBorder(text, at - 1) && isCellBorder(text, at + 1);
+    }
+
+    private static boolean isCellBorder(byte[] text, int at) {
+        return at < 0 || at == text.length || ",;|\t\r\n\"".indexOf(text[at]) >= 0;
     }
 
     private Encoding legacy() throws IOException {

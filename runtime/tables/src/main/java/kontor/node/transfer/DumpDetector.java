@@ -41,9 +41,16 @@ final class DumpDetector {
             return new Finding(format, format.nullText(), proof);
         }
 
+        boolean hasUsualNull() {
+            return nullText.equals(format.nullText());
+        }
+
         String option() {
-            return "--format " + format.word()
-                    + (nullText.equals(format.nullText()) ? "" : " --null '" + nullText + "'");
+            return "--format " + format.word() + (hasUsualNull() ? "" : " --null '" + nullText + "'");
+        }
+
+        String description() {
+            return format.description() + (hasUsualNull() ? "" : " with " + nullText + " for null");
         }
     }
 
@@ -68,7 +75,7 @@ final class DumpDetector {
             return found;
         }
         if (plain.first(Sign.TYPED_SLASH_N, Sign.SLASH_N) instanceof Sighting cell) {
-            return plain.has(Sign.TYPED_SLASH_N) ? csvWithSlashN(cell) : asked(cell, csvWithSlashN(null));
+            return plain.has(Sign.TYPED_SLASH_N) ? csvWithSlashN(cell) : askedAboutSlashN(cell);
         }
         if (plain.first(Sign.TYPED_NULL) instanceof Sighting cell) {
             return Finding.of(MYSQL_WORKBENCH, cell);
@@ -108,9 +115,10 @@ final class DumpDetector {
 
     private @Nullable Finding withSlashN(DumpSigns escaped, TextFormat format, Sighting cell) {
         if (escaped.isEnclosed()) {
-            // One cell that needs its quotes makes a short file look enclosed, and MySQL escapes no letters.
-            var mayBeCsv = plain.isRegular() && escaped.has(Sign.LETTER_ESCAPE);
-            return mayBeCsv ? asked(cell, Finding.of(format, null), csvWithSlashN(null)) : Finding.of(format, cell);
+            // One cell that needs its quotes makes a short file look enclosed, and MySQL escapes no letters
+            // and encloses an empty text.
+            var mayBeCsv = plain.isRegular() && escaped.first(Sign.LETTER_ESCAPE, Sign.BARE_EMPTY) != null;
+            return mayBeCsv ? askedAboutSlashN(cell, Finding.of(format, null)) : Finding.of(format, cell);
         }
         if (separator == '\t' && !hasQuotedCells()) {
             return Finding.of(format, cell);
@@ -119,7 +127,7 @@ final class DumpDetector {
             return null;
         }
         return plain.isRegular() || !escaped.isRegular()
-                ? asked(cell, Finding.of(format, null), csvWithSlashN(null))
+                ? askedAboutSlashN(cell, Finding.of(format, null))
                 : Finding.of(format, cell);
     }
 
@@ -147,10 +155,20 @@ final class DumpDetector {
         return plain.isRegular() && plain.first(Sign.QUOTED, Sign.QUOTED_EMPTY) != null;
     }
 
+    // By default PostgreSQL's CSV has \N as a text like any other, and its nulls are the empty cells.
+    private Finding askedAboutSlashN(Sighting cell, Finding... escaped) {
+        var likely = new ArrayList<>(List.of(escaped));
+        likely.add(csvWithSlashN(null));
+        if (!plain.has(Sign.TYPED_SLASH_N)) {
+            likely.add(plain.has(Sign.BARE_EMPTY) ? 0 : likely.size(), Finding.of(POSTGRES_CSV, null));
+        }
+        return asked(cell, likely.toArray(Finding[]::new));
+    }
+
     private Finding asked(Sighting cell, Finding... likely) {
         var all = new ArrayList<>(List.of(likely));
         all.add(ORDINARY);
-        var answers = all.stream().map(one -> one.format.description()).toList();
+        var answers = all.stream().map(Finding::description).toList();
         return all.get(questions.choose(
                 cell + " may be text, or a database's null or escape; the file may be " + String.join(" or ", answers),
                 answers,

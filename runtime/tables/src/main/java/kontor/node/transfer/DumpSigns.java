@@ -40,6 +40,8 @@ final class DumpSigns {
         LETTER_ESCAPE,
         QUOTED,
         QUOTED_EMPTY,
+        /** An empty cell without quotes, which is null in PostgreSQL's CSV unless it was told another mark. */
+        BARE_EMPTY,
         /** A text without quotes that begins or ends with whitespace. */
         SPACES,
         /** A boolean or an array as PostgreSQL writes it. */
@@ -93,7 +95,9 @@ final class DumpSigns {
 
     private void see(Cell cell, Shape shape, long line) {
         var written = cell.written();
-        if (cell.isBare("\\N")) {
+        if (cell.isBare("")) {
+            add(Sign.BARE_EMPTY, cell, line);
+        } else if (cell.isBare("\\N")) {
             add(isTyped(shape) ? Sign.TYPED_SLASH_N : Sign.SLASH_N, cell, line);
         } else if (cell.isBare("NULL")) {
             if (isTyped(shape) || shape instanceof Shape.Text || shape instanceof Shape.ListOf) {

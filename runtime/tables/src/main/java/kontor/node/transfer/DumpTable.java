@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import kontor.kernel.model.Shape;
 import kontor.node.text.TextInput;
 import kontor.node.transfer.DumpDetector.Finding;
@@ -32,6 +33,11 @@ final class DumpTable implements Table {
     private final BitSet exact = new BitSet();
 
     private final Map<Integer, Note> nullWords = new LinkedHashMap<>();
+    /** Whether a carriage return before a line feed belongs to the last cell. */
+    private final boolean keepsReturns;
+
+    private @Nullable Note emptyCell;
+    private @Nullable Note droppedReturn;
 
     /** Opens a file; {@code columns} is empty if its first line names them. */
     DumpTable(
@@ -52,6 +58,7 @@ final class DumpTable implements Table {
         this.shapes = header.stream()
                 .map(name -> fields.apply(name) instanceof Field field ? field.shape() : new Shape.Any())
                 .toArray(Shape[]::new);
+        this.keepsReturns = mayEndWithReturn() && hasPlainLineEnd();
         // A spreadsheet with decimal commas may have got the word NULL from a database.
         if (this.decimal == '.' && (finding.proof() == null || separator != ';')) {
             findExactColumns();
@@ -69,6 +76,40 @@ final class DumpTable implements Table {
             var first = new DumpReader(in, syntax).next();
             return first == null ? List.of() : first.names();
         }
+    }
+
+    // MySQL does not escape a carriage return. PostgreSQL does, but a detected format does not tell the two apart.
+    private boolean mayEndWithReturn() {
+        return syntax.escapes()
+                && (finding.format() != TextFormat.POSTGRES_TEXT || finding.proof() != null)
+                && shapes.length > 0
+                && shapes[shapes.length - 1] instanceof Shape.Text;
+    }
+
+    /** Whether a row ends with a line feed alone. One that a fragment follows may be a text of several lines. */
+    private boolean hasPlainLineEnd() throws IOException {
+        try (var in = text.open()) {
+            var reader = new DumpReader(in, syntax);
+            var record = reader.next();
+            // Only the batch mode writes a header; any other was added later, with its own line end.
+            if (record != null
+                    && finding.format() != TextFormat.MYSQL_BATCH
+                    && record.names().equals(header)) {
+                record = reader.next();
+            }
+            while (record != null) {
+                var next = reader.next();
+                if (record.ending() == DumpReader.Ending.LF && isWhole(record) && (next == null || isWhole(next))) {
+                    return true;
+                }
+                record = next;
+            }
+            return false;
+        }
+    }
+
+    private boolean isWhole(DumpReader.Record record) {
+        return record.cells().size() == header.size();
     }
 
     private void findExactColumns() throws IOException {
@@ -110,11 +151,30 @@ final class DumpTable implements Table {
 
     private Row row(DumpReader.Record record) {
         var cells = new ArrayList<JsonNode>(record.cells().size());
-        for (var cell : record.cells()) {
+        for (var cell : cells(record)) {
             int column = cells.size();
             cells.add(column < shapes.length ? value(cell, column, record.line()) : TextNode.valueOf(cell.text()));
         }
         return new Row(record.line(), cells, null, flaw(record));
+    }
+
+    private List<Cell> cells(DumpReader.Record record) {
+        var last = record.cells().getLast();
+        if (record.ending() != DumpReader.Ending.CRLF || last.isQuoted() || last.isBare("\\N") || !mayEndWithReturn()) {
+            return record.cells();
+        }
+        if (!keepsReturns) {
+            droppedReturn = droppedReturn != null
+                    ? droppedReturn
+                    : new Note(
+                            Note.Kind.FORMAT,
+                            header.getLast(),
+                            "every row ends with a carriage return, which is read as part of the line end and not of the text");
+            return record.cells();
+        }
+        var cells = new ArrayList<>(record.cells());
+        cells.set(cells.size() - 1, new Cell(last.text() + '\r', last.written() + '\r', false));
+        return cells;
     }
 
     private @Nullable String flaw(DumpReader.Record record) {
@@ -139,12 +199,27 @@ final class DumpTable implements Table {
             }
             return NullNode.getInstance();
         }
+        if (emptyCell == null && cell.isBare("") && !finding.hasUsualNull()) {
+            emptyCell = emptyCell(line);
+        }
         var value = cell.text();
         if (exact.get(column) && NumberParser.exact(value) instanceof JsonNode number) {
             return number;
         }
         // MySQL writes an empty SET as an empty text.
         return TextNode.valueOf(shape instanceof Shape.ListOf && value.isEmpty() ? "[]" : value);
+    }
+
+    private Note emptyCell(long line) {
+        var format = finding.format();
+        return new Note(
+                Note.Kind.FORMAT,
+                null,
+                "null is '" + finding.nullText() + "', so an empty cell without quotes, as in line " + line
+                        + ", is read as an empty text or list"
+                        + (format.nullText().isEmpty()
+                                ? "; if such cells are null, say --format " + format.word() + " without --null"
+                                : ""));
     }
 
     private Note nullWord(int column, long line) {
@@ -165,6 +240,8 @@ final class DumpTable implements Table {
                             + "; if no database has written it, say --format csv"));
         }
         notes.addAll(nullWords.values());
+        Stream.ofNullable(emptyCell).forEach(notes::add);
+        Stream.ofNullable(droppedReturn).forEach(notes::add);
         return notes;
     }
 

@@ -218,6 +218,56 @@ class DatabaseExportsTest {
         }
     }
 
+    @Test
+    void aTextThatLooksLikeANullLeadsToTheDefaultOfPostgresIfCellsAreEmpty() {
+        for (var text : List.of(
+                "id,lastName,firstName\na,\\N,\n",
+                "id,lastName,firstName\na,\\N,\nb,C:\\temp,B\n",
+                "id,lastName,allergies\na,\\N,\"{x,y}\"\nb,,\"{y,z}\"\n")) {
+            assertThatThrownBy(() -> read(text)).hasMessageContaining("say --format postgres-csv or ");
+        }
+        assertThatThrownBy(() -> read("id,lastName\na,\\N\n"))
+                .hasMessageContaining("say --format postgres-csv --null '\\N' or --format postgres-csv or ");
+    }
+
+    @Test
+    void emptyCellsBesideAnotherMarkForNullAreNoted() throws IOException {
+        var slashN = new DumpOptions(TextFormat.POSTGRES_CSV, "\\N", List.of());
+
+        assertThat(read("id,lastName\na,\\N\nb,\n", ImportOptions.NONE, slashN).said())
+                .contains("line 3", "empty text", "without --null");
+        assertThat(read("id,lastName\na,\\N\nb,\"\"\n", ImportOptions.NONE, slashN)
+                        .said())
+                .doesNotContain("without --null");
+    }
+
+    @Test
+    void theBitsOfMysqlAreBooleans() throws IOException {
+        var rows = "a\t\1\nb\t\\0\nc\t\1\nd\t\1\n";
+        for (var read : List.of(
+                read(rows, TextFormat.MYSQL_OUTFILE, "id", "insured"),
+                read(rows.replaceAll("(.)\t(.+)", "\"$1\",\"$2\""), TextFormat.MYSQL_OUTFILE, "id", "insured"),
+                read("id\tinsured\n" + rows.replace("\\0", "\0"), TextFormat.MYSQL_BATCH))) {
+            assertThat(read.values("insured")).containsExactly("true", "false", "true", "true");
+        }
+        assertThatThrownBy(() -> read("a\1\1\2\3\n", TextFormat.MYSQL_BATCH)).hasMessageContaining("binary data");
+    }
+
+    @Test
+    void aCarriageReturnAtTheEndOfARowIsTextUnlessAllRowsEndWithOne() throws IOException {
+        for (var read : List.of(
+                read("a\tcr\r\nb\tB\n", TextFormat.MYSQL_OUTFILE, "id", "lastName"),
+                read("id\tlastName\na\tcr\r\n", TextFormat.MYSQL_BATCH),
+                read("id\tborn\tlastName\na\t\\N\tcr\r\nb\t\\N\tB\n"))) {
+            assertThat(read.values("lastName")).startsWith("\"cr\\r\"");
+        }
+        for (var rows : List.of("a\tA\r\nb\tB\r\n", "id\tlastName\na\tA\r\n", "a\tA\r\nb\ttwo\nlines\r\n")) {
+            var read = read(rows, TextFormat.MYSQL_OUTFILE, "id", "lastName");
+            assertThat(read.values("lastName")).startsWith("\"A\"");
+            assertThat(read.said()).contains("carriage return");
+        }
+    }
+
     @SeededTest(30)
     void anyTextSurvivesEachFormat(long seed) throws IOException {
         var random = new SplittableRandom(seed);
