@@ -244,4 +244,33 @@ class ImportEditsTest {
                     .containsExactly("f1 changed [state] overwritten", "f2 deleted [] overwritten");
         }
     }
+
+    @Test
+    void aChangeAfterACreationInKontorIsAnEditAlthoughNoImportHasWrittenTheEntity() throws IOException {
+        var second = CLUB.edit("public final class Club", "@KontorEdition(2) public final class Club");
+        try (var own = TestNode.start(folder.resolve("data"), Map.of(), second.jar(folder))) {
+            current = new CommandRunner(own.url());
+            for (var id : List.of("k1", "k2", "k3", "k4")) {
+                write(own, "POST", "", "{'id':'" + id + "','status':'active','place':{'city':'Ulm','zip':'1'}}");
+            }
+            var file = "id,status,place.city\nk1,active,Ulm\nk2,active,Ulm\nk3,active,Ulm\nk4,active,Ulm\n";
+            assertThat(imported(file).get("unchanged").asInt()).isEqualTo(4);
+            write(own, "PATCH", "/k1", "{'status':'cancelled'}");
+            write(own, "PATCH", "/k2", "{'place':{'city':'Bonn','zip':'1'}}");
+            write(own, "DELETE", "/k3", "");
+            write(own, "POST", "", "{'id':'k3','status':'own','place':{'city':'Ulm'}}");
+            write(own, "PATCH", "/k4", "{'visits':1,'place':{'city':'Ulm','zip':'2'}}");
+
+            assertThat(edits(file.replace("k4,active,Ulm", "k4,paused,Kiel")))
+                    .containsExactly(
+                            "k1 changed [status] refused",
+                            "k2 changed [place.city] refused",
+                            "k3 changed [status] refused",
+                            "k4 created [place.city,status] overwritten");
+            assertThat(current.call(command(file, "--dry-run")).err())
+                    .contains("'k1' was changed in Kontor since it was created or imported (status at", "KON-1815");
+            assertThat(imported(file, "--keep-edits").get("kept").asInt()).isEqualTo(3);
+            assertThat(state("k1").get("status").asText()).isEqualTo("cancelled");
+        }
+    }
 }

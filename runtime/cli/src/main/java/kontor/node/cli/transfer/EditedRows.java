@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import kontor.kernel.model.Json;
 import kontor.node.cli.terminal.Text;
+import kontor.sdk.spi.Code;
 
 /** Names the rows of an import whose entities were created, changed or deleted in Kontor. */
 final class EditedRows {
@@ -72,10 +73,11 @@ final class EditedRows {
         var what = switch (edit.path("kind").asText()) {
             case "deleted" -> "was deleted in Kontor" + when;
             case "created" -> "was created in Kontor, and got its " + fields + when;
-            default -> "was changed in Kontor since it was imported (" + fields + when + ")";
+            default -> "was changed in Kontor since it was created or imported (" + fields + when + ")";
         };
         return "'" + id + "' " + what + "; it " + (dryRun ? "would be " : "is ")
-                + (fate == Fate.OVERWRITTEN && fields.isEmpty() ? "created again" : fate.word);
+                + (fate == Fate.OVERWRITTEN && fields.isEmpty() ? "created again" : fate.word)
+                + (edit.path("kind").asText().equals("created") ? "" : " (" + Code.IMPORT_UNDOES_EDIT.id() + ")");
     }
 
     /** Returns a line for each fate of such rows, each after a line break. */

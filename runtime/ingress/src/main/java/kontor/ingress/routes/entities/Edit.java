@@ -13,7 +13,7 @@ record Edit(
 
         @Schema("The time of the newest of these writes") String time) {
     enum Kind {
-        /** The values are from before any import wrote the entity. */
+        /** The values are those with which the entity was first created in Kontor. */
         CREATED,
         CHANGED,
         DELETED

@@ -34,7 +34,6 @@ final class EditFinder {
     private final NounModel noun;
     private final EntityState now;
     private final List<Value> values = new ArrayList<>();
-    private long oldestImportRead = Long.MAX_VALUE;
 
     /** A value that the row would replace. */
     private static final class Value {
@@ -69,6 +68,11 @@ final class EditFinder {
 
         boolean isEdited() {
             return !isTraced || writer == null || !isImport(writer);
+        }
+
+        // Whether an import has written before does not matter: one that finds a row unchanged leaves no event.
+        boolean isOriginal() {
+            return isTraced && writer != null && writer.version() == 1;
         }
     }
 
@@ -134,13 +138,10 @@ final class EditFinder {
             last = after;
             size = Math.min(MAX_PAGE, size * 4);
         }
-        return edit(last == 0);
+        return edit();
     }
 
     private void see(EntityEvent event) {
-        if (isImport(event)) {
-            oldestImportRead = event.version();
-        }
         // A migration derives its value from others, and nobody has chosen it.
         if (!event.isFill()) {
             var change = Translation.members(noun.shape(), event.change());
@@ -149,16 +150,10 @@ final class EditFinder {
     }
 
     private boolean isDecided() {
-        return values.stream().allMatch(value -> value.isTraced)
-                && (values.stream().noneMatch(Value::isEdited)
-                        || values.stream().anyMatch(this::isEditedAfterImport));
+        return values.stream().allMatch(value -> value.isTraced);
     }
 
-    private boolean isEditedAfterImport(Value value) {
-        return value.isEdited() && value.writer != null && value.writer.version() > oldestImportRead;
-    }
-
-    private @Nullable Edit edit(boolean isWholeHistory) {
+    private @Nullable Edit edit() {
         var fields = new TreeSet<String>();
         Instant newest = null;
         for (var value : values) {
@@ -168,7 +163,7 @@ final class EditFinder {
                 newest = newest == null || time.isAfter(newest) ? time : newest;
             }
         }
-        var isOwn = isWholeHistory && values.stream().noneMatch(this::isEditedAfterImport);
+        var isOwn = values.stream().filter(Value::isEdited).allMatch(Value::isOriginal);
         return newest == null
                 ? null
                 : new Edit(isOwn ? Edit.Kind.CREATED : Edit.Kind.CHANGED, List.copyOf(fields), newest.toString());
