@@ -153,6 +153,7 @@ final class OpenApiSchemas {
                                     "For a dry run in several requests: by field, the ids whose outcome had it in frees")
                             .set("additionalProperties", ids));
         }
+        FormerNames.addTo(schema, noun);
         schema.putArray("required").add("rows");
         return schema;
     }

@@ -23,18 +23,24 @@ final class ColumnMapper {
     private final NounFields fields;
     private final ImportOptions options;
     private final List<NamedField> names;
+    private final List<NamedField> formerNames;
 
     /** A field with its normalized names. */
     private record NamedField(Field field, String plain, String spelledOut) {
-        static NamedField of(Field field) {
-            return new NamedField(field, FuzzyNames.plain(field.name()), FuzzyNames.spelledOut(field.name()));
+        static NamedField of(String name, Field field) {
+            return new NamedField(field, FuzzyNames.plain(name), FuzzyNames.spelledOut(name));
         }
     }
 
     ColumnMapper(NounFields fields, ImportOptions options) {
         this.fields = fields;
         this.options = options;
-        this.names = fields.all().stream().map(NamedField::of).toList();
+        this.names = fields.all().stream()
+                .map(field -> NamedField.of(field.name(), field))
+                .toList();
+        this.formerNames = fields.former().entrySet().stream()
+                .map(one -> NamedField.of(one.getKey(), one.getValue()))
+                .toList();
     }
 
     /**
@@ -178,12 +184,17 @@ final class ColumnMapper {
     }
 
     private @Nullable Field matching(String column) {
+        return matching(column, names) instanceof Field field ? field : matching(column, formerNames);
+    }
+
+    private static @Nullable Field matching(String column, List<NamedField> names) {
         var plain = FuzzyNames.plain(column);
         var spelledOut = FuzzyNames.spelledOut(column);
         var found = names.stream()
                 .filter(name ->
                         plain.equals(name.plain) || spelledOut.equals(name.plain) || plain.equals(name.spelledOut))
                 .map(NamedField::field)
+                .distinct()
                 .toList();
         if (found.size() > 1) {
             throw new Unclear("column '" + column + "' may be " + found.get(0).name() + " or "

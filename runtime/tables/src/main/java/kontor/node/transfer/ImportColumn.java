@@ -67,7 +67,7 @@ final class ImportColumn {
             case Shape.Text _ -> SimpleParser.text();
             case Shape.Choice choice when choice.equals(NounFields.CURRENCY) -> SimpleParser.currency();
             case Shape.Bool _ -> SimpleParser.truth();
-            case Shape.Choice choice -> SimpleParser.choice(choice.names());
+            case Shape.Choice choice -> SimpleParser.choice(choice);
             case Shape.Whole _, Shape.Decimal _, Shape.Floating _ -> new NumberParser(column, options.decimal());
             case Shape.Time time -> time(column, time.type(), options);
             case Shape.ListOf(var element)

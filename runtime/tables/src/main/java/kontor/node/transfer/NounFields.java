@@ -1,6 +1,7 @@
 package kontor.node.transfer;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -9,8 +10,12 @@ import java.time.LocalTime;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
 import org.jspecify.annotations.Nullable;
@@ -20,14 +25,21 @@ public final class NounFields {
     /** The shape of a currency: a choice among codes that the node knows, so none are listed. */
     static final Shape.Choice CURRENCY = new Shape.Choice(List.of());
 
+    private static final String IMPORT = ".Import";
+
     private final String noun;
     private final List<Field> all = new ArrayList<>();
     private final Set<String> unique = new HashSet<>();
+    private final Map<String, Field> former = new LinkedHashMap<>();
 
     /** Takes the fields of a record. */
     public NounFields(String noun, Shape.Struct shape) {
+        this(noun, shape, MissingNode.getInstance());
+    }
+
+    private NounFields(String noun, Shape.Struct shape, JsonNode was) {
         this.noun = noun;
-        collect(List.of(), shape);
+        collect(List.of(), List.of(""), shape, was);
     }
 
     /**
@@ -57,19 +69,30 @@ public final class NounFields {
         }
     }
 
-    /** Returns the fields of a noun, or null if the description has no such noun. */
-    public static @Nullable NounFields of(String noun, JsonNode openApi) {
-        var schema = openApi.path("components").path("schemas").path(noun);
+    /** Returns the fields of a noun by its present or a former name, or null if the description has no such noun. */
+    public static @Nullable NounFields of(String given, JsonNode openApi) {
+        var schemas = openApi.path("components").path("schemas");
+        var noun = schemas.has(given) ? given : presentName(given, schemas);
+        var schema = schemas.path(noun);
         if (!schema.path("properties").has("id")) {
             return null;
         }
-        var fields = new NounFields(noun, struct(schema));
-        openApi.path("components")
-                .path("schemas")
-                .path(noun + ".Import")
-                .path("x-unique")
-                .forEach(name -> fields.unique.add(name.asText()));
+        var rows = schemas.path(noun + IMPORT);
+        var fields = new NounFields(noun, struct(schema), rows.path("x-was"));
+        rows.path("x-unique").forEach(name -> fields.unique.add(name.asText()));
         return fields;
+    }
+
+    private static String presentName(String former, JsonNode schemas) {
+        return schemas.propertyStream()
+                .filter(schema -> texts(schema.getValue().at("/x-was/noun")).contains(former))
+                .map(schema -> schema.getKey().replace(IMPORT, ""))
+                .findFirst()
+                .orElse(former);
+    }
+
+    private static List<String> texts(JsonNode list) {
+        return list.valueStream().map(JsonNode::asText).toList();
     }
 
     /** Returns whether no two entities may have the same value in a field. */
@@ -77,15 +100,43 @@ public final class NounFields {
         return unique.contains(field.name());
     }
 
-    private void collect(List<String> above, Shape.Struct struct) {
+    /** Collects the fields of a record; {@code prefixes} are the ways to write its path with present and former names. */
+    private void collect(List<String> above, List<String> prefixes, Shape.Struct struct, JsonNode was) {
         for (var field : struct.fields()) {
             var path = new ArrayList<>(above);
             path.add(field.name());
-            all.add(new Field(List.copyOf(path), field.shape(), field.required()));
-            if (field.shape() instanceof Shape.Struct nested) {
-                collect(path, nested);
+            var name = String.join(".", path);
+            var shape = withAliases(field.shape(), was.path("constants").path(name));
+            var found = new Field(List.copyOf(path), shape, field.required());
+            all.add(found);
+            var spellings = Stream.concat(
+                            Stream.of(field.name()), texts(was.path("fields").path(name)).stream())
+                    .flatMap(last -> prefixes.stream().map(prefix -> prefix + last))
+                    .toList();
+            spellings.stream().filter(one -> !one.equals(name)).forEach(one -> former.put(one, found));
+            if (shape instanceof Shape.Struct nested) {
+                collect(path, spellings.stream().map(one -> one + ".").toList(), nested, was);
             }
         }
+    }
+
+    private static Shape withAliases(Shape shape, JsonNode aliases) {
+        return switch (shape) {
+            case Shape.ListOf(var element) -> new Shape.ListOf(withAliases(element, aliases));
+            case Shape.Choice choice ->
+                new Shape.Choice(
+                        choice.names(),
+                        aliases.propertyStream()
+                                .collect(Collectors.toMap(
+                                        Map.Entry::getKey,
+                                        alias -> alias.getValue().asText())));
+            default -> shape;
+        };
+    }
+
+    /** Returns the fields by the names that they had before a rename. */
+    Map<String, Field> former() {
+        return former;
     }
 
     String noun() {
@@ -105,13 +156,13 @@ public final class NounFields {
                 .toList();
     }
 
-    /** Returns the field with exactly this name, or null. */
+    /** Returns the field that has or had exactly this name, or null. */
     @Nullable
     Field named(String name) {
         return all.stream()
                 .filter(field -> field.name().equals(name))
                 .findFirst()
-                .orElse(null);
+                .orElse(former.get(name));
     }
 
     // --- from JSON Schema

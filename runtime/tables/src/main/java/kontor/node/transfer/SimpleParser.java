@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Shape;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
@@ -44,9 +45,11 @@ record SimpleParser(String description, Function<String, @Nullable JsonNode> val
         });
     }
 
-    /** Parses one of several names, ignoring case, spaces and hyphens. */
-    static CellParser choice(List<String> names) {
+    /** Parses one of several present or former names, ignoring case, spaces and hyphens. */
+    static CellParser choice(Shape.Choice choice) {
+        var names = choice.names();
         Map<String, String> known = new HashMap<>();
+        choice.aliases().forEach((former, name) -> known.put(FuzzyNames.plain(former), name));
         names.forEach(name -> known.put(FuzzyNames.plain(name), name));
         return new SimpleParser("one of " + String.join(", ", names), cell -> {
             var name = names.contains(cell) ? cell : known.get(FuzzyNames.plain(cell));

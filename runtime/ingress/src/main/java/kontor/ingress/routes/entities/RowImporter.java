@@ -150,7 +150,8 @@ final class RowImporter {
                 .anyMatch(EditFinder::isImport);
     }
 
-    private Compared compareFields(EntityState now, ObjectNode row) {
+    private Compared compareFields(EntityState now, ObjectNode given) {
+        var row = RowMerge.renamed(noun.shape(), given);
         var erased = ErasedRows.state(context, noun, row);
         if (erased == null) {
             return new Compared(now, RowMerge.of(noun, now, row), false);
@@ -184,9 +185,7 @@ final class RowImporter {
 
     private RowOutcome importRow(String id, ObjectNode row, @Nullable Compared known) {
         for (int attempt = 1; ; attempt++) {
-            var compared = attempt == 1 && known != null
-                    ? known
-                    : compare(dryRun == null ? context.entity(noun, id) : dryRun.entity(id), row);
+            var compared = attempt == 1 && known != null ? known : compareWithLatest(id, row);
             var now = compared.now;
             var wanted = compared.wanted;
             if (wanted.isEmpty() && now.exists()) {
@@ -198,7 +197,7 @@ final class RowImporter {
                 return RowOutcome.taken(id, RowOutcome.Kind.KEPT, now.version(), null, List.of())
                         .with(edit);
             }
-            // Exporting rows, correcting them and importing them repeats no import.
+            // A value that nobody has changed since its creation is one that a corrected export may replace.
             if (edit != null && edit.kind() != Edit.Kind.CREATED && protectsEdits()) {
                 return RowOutcome.refused(row, undoing(edit), null, null).with(edit);
             }
@@ -223,6 +222,13 @@ final class RowImporter {
         }
     }
 
+    private Compared compareWithLatest(String id, ObjectNode row) {
+        var now = dryRun == null ? context.entity(noun, id) : dryRun.entity(id);
+        // A row that will not be written need not fit, and its deletion is what the caller must hear of.
+        var staysDeleted = now.deleted() && now.state() != null && !row.has(Names.VERSION) && protectsEdits();
+        return staysDeleted ? new Compared(now, Json.object(), false) : compare(now, row);
+    }
+
     private @Nullable Edit edit(String id, EntityState now, ObjectNode wanted) {
         return dryRun == null ? EditFinder.find(context.store(), noun, id, now, wanted) : dryRun.edit(id, now, wanted);
     }
@@ -236,8 +242,8 @@ final class RowImporter {
     private static KontorException undoing(Edit edit) {
         var what = edit.kind() == Edit.Kind.DELETED
                 ? "it was deleted in Kontor at " + edit.time()
-                : "it was changed in Kontor since it was imported (" + String.join(", ", edit.fields()) + " at "
-                        + edit.time() + ")";
+                : "it was changed in Kontor since it was created or imported (" + String.join(", ", edit.fields())
+                        + " at " + edit.time() + ")";
         return new KontorException(
                 Code.IMPORT_UNDOES_EDIT,
                 what + ", and the row would undo that. Say --keep-edits or --overwrite-edits"

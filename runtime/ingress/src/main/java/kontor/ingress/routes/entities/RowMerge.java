@@ -3,10 +3,12 @@ package kontor.ingress.routes.entities;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.function.Predicate;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.Fills;
 import kontor.kernel.message.Refusal;
+import kontor.kernel.model.FieldMigration;
 import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
@@ -33,11 +35,50 @@ final class RowMerge {
         var merged = merged(noun.shape(), before, row);
         merged.put("id", row.path("id").textValue());
         if (!now.exists()) {
-            return fitting(noun, noun.shape(), merged);
+            return fitting(noun, noun.shape(), migrated(noun, merged));
         }
-        var change = fitting(noun, given(noun.shape(), row), merged);
-        change.properties().removeIf(field -> isUnchanged(noun, before, field.getKey(), field.getValue()));
+        var change = fitting(noun, optional(noun.shape(), field -> !row.has(field.name())), merged);
+        change.properties()
+                .removeIf(field ->
+                        !row.has(field.getKey()) || isUnchanged(noun, before, field.getKey(), field.getValue()));
         return change;
+    }
+
+    /**
+     * Returns a row with the present names of its fields. Unlike a translation of stored data, it adds no value to a nested
+     * record, and leaves a second name of a field for {@link Fit} to judge.
+     */
+    static ObjectNode renamed(Shape.Struct shape, ObjectNode row) {
+        var renamed = Json.object();
+        for (var member : row.properties()) {
+            var field = shape.field(member.getKey());
+            renamed.set(
+                    field == null || row.has(field.name()) || renamed.has(field.name())
+                            ? member.getKey()
+                            : field.name(),
+                    field != null
+                                    && field.shape() instanceof Shape.Struct nested
+                                    && member.getValue() instanceof ObjectNode members
+                            ? renamed(nested, members)
+                            : member.getValue());
+        }
+        return renamed;
+    }
+
+    // The file may be older than a field, like the code of an upsert.
+    private static ObjectNode migrated(NounModel noun, ObjectNode row) {
+        Predicate<FieldShape> isDue = field -> FieldMigration.of(field) != null && !row.has(field.name());
+        if (noun.fields().stream().noneMatch(isDue)) {
+            return row;
+        }
+        try {
+            return Fills.filled(noun, fitting(noun, optional(noun.shape(), isDue), row), isDue, _ -> false);
+        } catch (FieldMigration.Failure e) {
+            throw Refusal.at(
+                    Code.BODY_MISFIT,
+                    "/" + Fit.escape(e.field()),
+                    "missing, and " + e.getMessage() + "; give the row a value for it");
+        }
     }
 
     private static ObjectNode fitting(NounModel noun, Shape.Struct shape, ObjectNode merged) {
@@ -48,10 +89,11 @@ final class RowMerge {
         return (ObjectNode) fit.value();
     }
 
-    /** Returns the shape with only the row's fields, so that omitted fields are not validated. */
-    private static Shape.Struct given(Shape.Struct shape, ObjectNode row) {
-        var fields = new ArrayList<FieldShape>();
-        shape.fields().stream().filter(field -> row.has(field.name())).forEach(fields::add);
+    /** Returns the shape in which some fields may be omitted. */
+    private static Shape.Struct optional(Shape.Struct shape, Predicate<FieldShape> isOmitted) {
+        var fields = shape.fields().stream()
+                .map(field -> isOmitted.test(field) ? field.optional() : field)
+                .toList();
         return new Shape.Struct(shape.type(), fields, shape.open());
     }
 
