@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -135,7 +136,7 @@ public final class TextInput {
             return new Encoding(given, 0, false);
         }
         var wide = ByteOrderMark.unmarked(start);
-        if (wide != null) {
+        if (wide != null && !areZerosBits(start)) {
             return new Encoding(wide, 0, false);
         }
         refuseBinary(start);
@@ -159,6 +160,10 @@ public final class TextInput {
         if (controls > 2 && controls * 64 > start.length) {
             throw refused("it is not text: from line 1 on it has binary data");
         }
+    }
+
+    private static boolean areZerosBits(byte[] text) {
+        return IntStream.range(0, text.length).allMatch(at -> text[at] != 0 || isBit(text, at));
     }
 
     // MySQL writes a BIT(1) as its byte, alone in a cell.

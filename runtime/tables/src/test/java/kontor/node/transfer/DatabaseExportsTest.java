@@ -250,6 +250,10 @@ class DatabaseExportsTest {
                 read("id\tinsured\n" + rows.replace("\\0", "\0"), TextFormat.MYSQL_BATCH))) {
             assertThat(read.values("insured")).containsExactly("true", "false", "true", "true");
         }
+        // Each zero byte is at an even position, as in UTF-16.
+        assertThat(read("101\t\0\n102\t\0\n", TextFormat.MYSQL_OUTFILE, "id", "insured")
+                        .values("insured"))
+                .containsExactly("false", "false");
         assertThatThrownBy(() -> read("a\1\1\2\3\n", TextFormat.MYSQL_BATCH)).hasMessageContaining("binary data");
     }
 
