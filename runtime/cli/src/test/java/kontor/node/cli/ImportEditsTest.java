@@ -187,6 +187,32 @@ class ImportEditsTest {
     }
 
     @Test
+    void afterAPurgeTheRowsThatMayBeComingBackAreNamedAndCanBeHeldBack() throws IOException {
+        try (var own = TestNode.start(folder.resolve("data"), Map.of(), CLUB.jar(folder))) {
+            current = new CommandRunner(own.url());
+            assertThat(imported("id,status\ng1,active\ng2,active\n").path("perhapsPurged"))
+                    .isEmpty();
+            assertThat(current.call("purge", "Member", "--where", "{\"id\":\"g1\"}", "--yes")
+                            .exit())
+                    .isEqualTo(ExitCode.OK);
+            // Nothing tells g3 from an entity whose tombstone is gone.
+            var file = "id,status\ng1,active\ng2,paused\ng3,active\n";
+
+            assertThat(current.call(command(file, "--keep-edits", "--dry-run")).out())
+                    .contains("KON-1817", "purged or has expired: 1 ('g3')", "--hold-new");
+            var held = imported(file, "--keep-edits", "--hold-new");
+
+            assertThat(List.of("created", "changed", "kept", "refused"))
+                    .map(count -> held.get(count).asInt())
+                    .containsExactly(0, 1, 1, 1);
+            assertThat(imported(Files.readString(folder.resolve("members.refused.csv")))
+                            .get("perhapsPurged"))
+                    .hasToString("[\"g3\"]");
+            assertThat(imported(file, "--keep-edits").get("perhapsPurged")).isEmpty();
+        }
+    }
+
+    @Test
     void editionTwoRefusesToUndoEditsAlsoAfterARenameAndAMigration() throws IOException {
         var data = folder.resolve("data");
         try (var first = TestNode.start(data, Map.of(), CLUB.jar(folder))) {
@@ -216,6 +242,35 @@ class ImportEditsTest {
                     .containsExactly("f1 changed [state] overwritten");
             assertThat(edits(Files.readString(folder.resolve("members.refused.csv")), "--overwrite-edits"))
                     .containsExactly("f1 changed [state] overwritten", "f2 deleted [] overwritten");
+        }
+    }
+
+    @Test
+    void aChangeAfterACreationInKontorIsAnEditAlthoughNoImportHasWrittenTheEntity() throws IOException {
+        var second = CLUB.edit("public final class Club", "@KontorEdition(2) public final class Club");
+        try (var own = TestNode.start(folder.resolve("data"), Map.of(), second.jar(folder))) {
+            current = new CommandRunner(own.url());
+            for (var id : List.of("k1", "k2", "k3", "k4")) {
+                write(own, "POST", "", "{'id':'" + id + "','status':'active','place':{'city':'Ulm','zip':'1'}}");
+            }
+            var file = "id,status,place.city\nk1,active,Ulm\nk2,active,Ulm\nk3,active,Ulm\nk4,active,Ulm\n";
+            assertThat(imported(file).get("unchanged").asInt()).isEqualTo(4);
+            write(own, "PATCH", "/k1", "{'status':'cancelled'}");
+            write(own, "PATCH", "/k2", "{'place':{'city':'Bonn','zip':'1'}}");
+            write(own, "DELETE", "/k3", "");
+            write(own, "POST", "", "{'id':'k3','status':'own','place':{'city':'Ulm'}}");
+            write(own, "PATCH", "/k4", "{'visits':1,'place':{'city':'Ulm','zip':'2'}}");
+
+            assertThat(edits(file.replace("k4,active,Ulm", "k4,paused,Kiel")))
+                    .containsExactly(
+                            "k1 changed [status] refused",
+                            "k2 changed [place.city] refused",
+                            "k3 changed [status] refused",
+                            "k4 created [place.city,status] overwritten");
+            assertThat(current.call(command(file, "--dry-run")).err())
+                    .contains("'k1' was changed in Kontor since it was created or imported (status at", "KON-1815");
+            assertThat(imported(file, "--keep-edits").get("kept").asInt()).isEqualTo(3);
+            assertThat(state("k1").get("status").asText()).isEqualTo("cancelled");
         }
     }
 }

@@ -40,6 +40,10 @@ final class DumpSigns {
         LETTER_ESCAPE,
         QUOTED,
         QUOTED_EMPTY,
+        /** An empty cell without quotes, which is null in PostgreSQL's CSV unless it was told another mark. */
+        BARE_EMPTY,
+        /** A text without quotes that begins or ends with whitespace. */
+        SPACES,
         /** A boolean or an array as PostgreSQL writes it. */
         POSTGRES
     }
@@ -91,7 +95,9 @@ final class DumpSigns {
 
     private void see(Cell cell, Shape shape, long line) {
         var written = cell.written();
-        if (cell.isBare("\\N")) {
+        if (cell.isBare("")) {
+            add(Sign.BARE_EMPTY, cell, line);
+        } else if (cell.isBare("\\N")) {
             add(isTyped(shape) ? Sign.TYPED_SLASH_N : Sign.SLASH_N, cell, line);
         } else if (cell.isBare("NULL")) {
             if (isTyped(shape) || shape instanceof Shape.Text || shape instanceof Shape.ListOf) {
@@ -105,11 +111,19 @@ final class DumpSigns {
         }
         if (cell.isQuoted()) {
             add(written.isEmpty() && shape instanceof Shape.Text ? Sign.QUOTED_EMPTY : Sign.QUOTED, cell, line);
+        } else if (shape instanceof Shape.Text && !has(Sign.SPACES) && isPadded(written)) {
+            add(Sign.SPACES, cell, line);
         }
         if ((shape instanceof Shape.Bool && (cell.isBare("t") || cell.isBare("f")))
                 || (shape instanceof Shape.ListOf && !has(Sign.POSTGRES) && PostgresArray.parse(cell.text()) != null)) {
             add(Sign.POSTGRES, cell, line);
         }
+    }
+
+    // An ordinary table may have spaces around a quoted cell.
+    private static boolean isPadded(String cell) {
+        var text = Cells.trimmed(cell);
+        return text.length() != cell.length() && !text.startsWith("\"");
     }
 
     private static boolean hasLetters(String cell) {

@@ -87,6 +87,8 @@ class DatabaseExportsTest {
         var tabs = "a\tx\"y\\\\\\\nz\t\\N\t0000-00-00\t1\tnuts,milk\nb\tB\t\t\\N\t0\t\n";
         var all = List.of(
                 read(header + "\n" + enclosed),
+                // Without OPTIONALLY, numbers are enclosed too.
+                read(header + "\n" + enclosed.replaceAll(",([01]),", ",\"$1\",")),
                 read(enclosed, TextFormat.MYSQL_OUTFILE, header.split(",", -1)),
                 read(tabs, TextFormat.MYSQL_OUTFILE, header.split(",", -1)),
                 read(header.replace(',', '\t') + "\n" + tabs),
@@ -110,6 +112,19 @@ class DatabaseExportsTest {
                 .containsExactly("\"{x}\"", "\"t\"", "\"NULL\"", "\"C:\\\\temp\"", "\"\\\\N\"");
         assertThat(read.said()).contains("'NULL' in line 4 is read as text", "--format mysql-workbench");
         assertThat(read("id\tlastName\na\tC:\\dir\n").values("lastName")).containsExactly("\"C:\\\\dir\"");
+    }
+
+    @Test
+    void spacesThatAreTrimmedForWantOfAProofAreNamedWithTheFormatThatKeepsThem() throws IOException {
+        var commas = "id,lastName,visits\na,A, 1\nb, B ,2\n";
+        var tabs = "id\tlastName\tfirstName\na\tAl\tA\nb\tB\t  \n";
+
+        assertThat(read(commas).values("lastName")).containsExactly("\"A\"", "\"B\"");
+        assertThat(read(commas).said()).contains("spaces", "' B ' in line 3", "--format postgres-csv");
+        assertThat(read(tabs).said()).contains("'  ' in line 3", "--format postgres-text", "mysql-batch");
+        assertThat(read(commas, TextFormat.POSTGRES_CSV).values("lastName")).endsWith("\" B \"");
+        assertThat(read(commas, TextFormat.CSV).said()).doesNotContain("spaces");
+        assertThat(read("id,lastName,visits\na,\" A \", 1\n").said()).doesNotContain("spaces");
     }
 
     @Test
@@ -200,6 +215,60 @@ class DatabaseExportsTest {
                                 .values("seenAt"))
                         .containsExactly("\"2024-01-02T03:04:00Z\"");
             }
+        }
+    }
+
+    @Test
+    void aTextThatLooksLikeANullLeadsToTheDefaultOfPostgresIfCellsAreEmpty() {
+        for (var text : List.of(
+                "id,lastName,firstName\na,\\N,\n",
+                "id,lastName,firstName\na,\\N,\nb,C:\\temp,B\n",
+                "id,lastName,allergies\na,\\N,\"{x,y}\"\nb,,\"{y,z}\"\n")) {
+            assertThatThrownBy(() -> read(text)).hasMessageContaining("say --format postgres-csv or ");
+        }
+        assertThatThrownBy(() -> read("id,lastName\na,\\N\n"))
+                .hasMessageContaining("say --format postgres-csv --null '\\N' or --format postgres-csv or ");
+    }
+
+    @Test
+    void emptyCellsBesideAnotherMarkForNullAreNoted() throws IOException {
+        var slashN = new DumpOptions(TextFormat.POSTGRES_CSV, "\\N", List.of());
+
+        assertThat(read("id,lastName\na,\\N\nb,\n", ImportOptions.NONE, slashN).said())
+                .contains("line 3", "empty text", "without --null");
+        assertThat(read("id,lastName\na,\\N\nb,\"\"\n", ImportOptions.NONE, slashN)
+                        .said())
+                .doesNotContain("without --null");
+    }
+
+    @Test
+    void theBitsOfMysqlAreBooleans() throws IOException {
+        var rows = "a\t\1\nb\t\\0\nc\t\1\nd\t\1\n";
+        for (var read : List.of(
+                read(rows, TextFormat.MYSQL_OUTFILE, "id", "insured"),
+                read(rows.replaceAll("(.)\t(.+)", "\"$1\",\"$2\""), TextFormat.MYSQL_OUTFILE, "id", "insured"),
+                read("id\tinsured\n" + rows.replace("\\0", "\0"), TextFormat.MYSQL_BATCH))) {
+            assertThat(read.values("insured")).containsExactly("true", "false", "true", "true");
+        }
+        // Each zero byte is at an even position, as in UTF-16.
+        assertThat(read("101\t\0\n102\t\0\n", TextFormat.MYSQL_OUTFILE, "id", "insured")
+                        .values("insured"))
+                .containsExactly("false", "false");
+        assertThatThrownBy(() -> read("a\1\1\2\3\n", TextFormat.MYSQL_BATCH)).hasMessageContaining("binary data");
+    }
+
+    @Test
+    void aCarriageReturnAtTheEndOfARowIsTextUnlessAllRowsEndWithOne() throws IOException {
+        for (var read : List.of(
+                read("a\tcr\r\nb\tB\n", TextFormat.MYSQL_OUTFILE, "id", "lastName"),
+                read("id\tlastName\na\tcr\r\n", TextFormat.MYSQL_BATCH),
+                read("id\tborn\tlastName\na\t\\N\tcr\r\nb\t\\N\tB\n"))) {
+            assertThat(read.values("lastName")).startsWith("\"cr\\r\"");
+        }
+        for (var rows : List.of("a\tA\r\nb\tB\r\n", "id\tlastName\na\tA\r\n", "a\tA\r\nb\ttwo\nlines\r\n")) {
+            var read = read(rows, TextFormat.MYSQL_OUTFILE, "id", "lastName");
+            assertThat(read.values("lastName")).startsWith("\"A\"");
+            assertThat(read.said()).contains("carriage return");
         }
     }
 

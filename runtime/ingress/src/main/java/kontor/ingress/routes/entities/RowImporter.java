@@ -62,6 +62,7 @@ final class RowImporter {
      * @param traceparent the caller's trace context
      * @param noRules whether the writes start no rules
      * @param edits what to do with a row that would undo an edit; null leaves it to the edition
+     * @param newIds what to do with a row whose id the store does not know
      * @param files the files that the caller may name
      */
     record Source(
@@ -70,7 +71,15 @@ final class RowImporter {
             @Nullable String traceparent,
             boolean noRules,
             Edit.@Nullable Choice edits,
+            NewIds newIds,
             FileRights files) {}
+
+    /** A purge or an expiry keeps not even a hash of an id in the end, so after one any unknown id may be that of a removed entity. */
+    enum NewIds {
+        CERTAIN,
+        NAMED,
+        HELD_BACK
+    }
 
     /** An entity, and what a row would write to it. */
     record Compared(EntityState now, ObjectNode wanted, boolean isErased) {}
@@ -141,7 +150,8 @@ final class RowImporter {
                 .anyMatch(EditFinder::isImport);
     }
 
-    private Compared compareFields(EntityState now, ObjectNode row) {
+    private Compared compareFields(EntityState now, ObjectNode given) {
+        var row = RowMerge.renamed(noun.shape(), given);
         var erased = ErasedRows.state(context, noun, row);
         if (erased == null) {
             return new Compared(now, RowMerge.of(noun, now, row), false);
@@ -175,9 +185,7 @@ final class RowImporter {
 
     private RowOutcome importRow(String id, ObjectNode row, @Nullable Compared known) {
         for (int attempt = 1; ; attempt++) {
-            var compared = attempt == 1 && known != null
-                    ? known
-                    : compare(dryRun == null ? context.entity(noun, id) : dryRun.entity(id), row);
+            var compared = attempt == 1 && known != null ? known : compareWithLatest(id, row);
             var now = compared.now;
             var wanted = compared.wanted;
             if (wanted.isEmpty() && now.exists()) {
@@ -189,13 +197,17 @@ final class RowImporter {
                 return RowOutcome.taken(id, RowOutcome.Kind.KEPT, now.version(), null, List.of())
                         .with(edit);
             }
-            // Exporting rows, correcting them and importing them repeats no import.
+            // A value that nobody has changed since its creation is one that a corrected export may replace.
             if (edit != null && edit.kind() != Edit.Kind.CREATED && protectsEdits()) {
                 return RowOutcome.refused(row, undoing(edit), null, null).with(edit);
             }
+            boolean mayReturn = now.version() == 0 && source.newIds != NewIds.CERTAIN && !row.has(Names.VERSION);
+            if (mayReturn && source.newIds == NewIds.HELD_BACK) {
+                return RowOutcome.refused(row, returning(), null, null);
+            }
             var write = source.files.admit(message(id, compared), "");
             try {
-                var outcome = change(write, now, wanted).with(edit);
+                var outcome = change(write, now, wanted).with(edit).perhapsPurgedIf(mayReturn);
                 return compared.isErased ? outcome.ofErasedPerson() : outcome;
             } catch (KontorException refusal) {
                 var owners = Code.VALUE_TAKEN.is(refusal.code()) ? owners(now, wanted) : null;
@@ -208,6 +220,13 @@ final class RowImporter {
                 }
             }
         }
+    }
+
+    private Compared compareWithLatest(String id, ObjectNode row) {
+        var now = dryRun == null ? context.entity(noun, id) : dryRun.entity(id);
+        // A row that will not be written need not fit, and its deletion is what the caller must hear of.
+        var staysDeleted = now.deleted() && now.state() != null && !row.has(Names.VERSION) && protectsEdits();
+        return staysDeleted ? new Compared(now, Json.object(), false) : compare(now, row);
     }
 
     private @Nullable Edit edit(String id, EntityState now, ObjectNode wanted) {
@@ -223,12 +242,19 @@ final class RowImporter {
     private static KontorException undoing(Edit edit) {
         var what = edit.kind() == Edit.Kind.DELETED
                 ? "it was deleted in Kontor at " + edit.time()
-                : "it was changed in Kontor since it was imported (" + String.join(", ", edit.fields()) + " at "
-                        + edit.time() + ")";
+                : "it was changed in Kontor since it was created or imported (" + String.join(", ", edit.fields())
+                        + " at " + edit.time() + ")";
         return new KontorException(
                 Code.IMPORT_UNDOES_EDIT,
                 what + ", and the row would undo that. Say --keep-edits or --overwrite-edits"
                         + " (over HTTP, ?edits=keep or ?edits=overwrite)");
+    }
+
+    private KontorException returning() {
+        return new KontorException(
+                Code.IMPORT_MAY_UNDO_PURGE,
+                "its id is unknown, and may be that of a " + noun.name() + " that was purged or has expired."
+                        + " If the row is new, import it without --hold-new (over HTTP, without ?holdNew=true)");
     }
 
     private RowOutcome change(Message write, EntityState now, ObjectNode wanted) {
