@@ -36,8 +36,8 @@ final class DocsCommand extends BaseCommand {
         var topic = String.join(" ", words).strip();
         if (topic.isEmpty()) {
             printTopics(manual.pages());
-        } else if (!list && topic.matches("(?i)(KON-?)?\\d{4}")) {
-            explain(manual, "KON-" + topic.substring(topic.length() - 4));
+        } else if (!list && topic.matches("(?i)kon-\\d{4}")) {
+            explain(manual, topic.toUpperCase(Locale.ROOT));
         } else {
             manual.find(topic)
                     .filter(_ -> !list)
