@@ -150,7 +150,7 @@ record RetentionRoutes(ApiContext context, JobsRoutes jobs) {
                     call.query().text("cursor"));
         }
         return keep == null
-                ? new DeletionPreview(0, List.of(), List.of(), null, null, null)
+                ? new DeletionPreview(0, List.of(), List.of(), null, null, null, null)
                 : new PurgeRoutes(context, jobs)
                         .preview(call, MatchingRows.olderThan(context.store(), context.noun(name), cutoff));
     }
