@@ -9,7 +9,6 @@ import kontor.node.cli.terminal.TimeFormat;
 /** Shows each change of an entity as a paragraph with one line for each field, where a table would be too wide. Nothing is cut off. */
 final class HistoryView {
     private static final String INDENT = "    ";
-    private static final int MIN_VALUE_WIDTH = 20;
 
     private HistoryView() {}
 
@@ -17,9 +16,9 @@ final class HistoryView {
         var lines = new ArrayList<String>();
         var title = "Version " + Text.of(item, "version") + ": " + Text.of(item, "event") + " at "
                 + TimeFormat.exact(item.get("time")) + " UTC";
-        addWrapped(lines, "", title, width);
+        lines.addAll(Text.wrapped("", title, width));
         if (item.path("cause").isObject()) {
-            addWrapped(lines, "  from ", HistoryCommand.cause(item.path("cause")), width);
+            lines.addAll(Text.wrapped("  from ", HistoryCommand.cause(item.path("cause")), width));
         }
         // In a creation, a null says nothing. In an update, it clears the field.
         boolean isCreation = item.path("event").asText().endsWith(".created");
@@ -32,28 +31,10 @@ final class HistoryView {
                 .orElse(0);
         for (var field : fields) {
             var name = Text.plain(field.getKey());
-            addWrapped(
-                    lines,
-                    INDENT + name + " ".repeat(longest - Text.length(name) + 2),
-                    Text.of(field.getValue()),
-                    width);
+            lines.addAll(Text.wrapped(
+                    INDENT + name + " ".repeat(longest - Text.length(name) + 2), Text.of(field.getValue()), width));
         }
         lines.add("");
         return lines;
-    }
-
-    private static void addWrapped(List<String> lines, String label, String value, int width) {
-        int room = Math.max(MIN_VALUE_WIDTH, width - Text.length(label));
-        var prefix = label;
-        var rest = value;
-        while (Text.length(rest) > room) {
-            int limit = rest.offsetByCodePoints(0, room);
-            int gap = Math.max(rest.lastIndexOf(' ', limit - 1), rest.lastIndexOf(',', limit - 1));
-            int end = gap > 0 ? gap + 1 : limit;
-            lines.add((prefix + rest.substring(0, end)).stripTrailing());
-            rest = rest.substring(end);
-            prefix = " ".repeat(Text.length(label));
-        }
-        lines.add(prefix + rest);
     }
 }

@@ -2,6 +2,7 @@ package kontor.node.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.client.RunFollower;
 import kontor.node.cli.terminal.Progress;
+import kontor.node.cli.terminal.Screen;
 import kontor.node.cli.terminal.Text;
 import kontor.node.cli.terminal.TextTable;
 import kontor.node.cli.terminal.TimeFormat;
@@ -37,6 +39,8 @@ import picocli.CommandLine.Parameters;
             "  ./kontor runs rdtqx1e9sjec37fbqpv8r --follow   (wait for its end, showing the progress of its each)"
         })
 final class RunsCommand extends ListingCommand {
+    private static final int MIN_TABLE_WIDTH = 120;
+
     @Parameters(index = "0", arity = "0..1", paramLabel = "RUN", description = "A run's id.")
     private @Nullable String id;
 
@@ -63,6 +67,30 @@ final class RunsCommand extends ListingCommand {
             show(run, Instant.now());
         }
         return follow && !run.path("state").asText().equals("completed") ? ExitCode.REFUSED : ExitCode.OK;
+    }
+
+    @Override
+    void printPage(List<JsonNode> items) {
+        int width = Screen.width();
+        var table = table(items);
+        if (width >= MIN_TABLE_WIDTH || table.fits(width)) {
+            table.print(out(), width);
+        } else {
+            items.forEach(run -> narrow(run, Instant.now(), width).forEach(out()::println));
+        }
+    }
+
+    /** Formats a run in several lines, where a table would cut off its rule and its error. */
+    static List<String> narrow(JsonNode run, Instant now, int width) {
+        var title = Text.of(run, "id") + "  " + Text.of(run, "state") + ", started "
+                + TimeFormat.relative(run.get("startedAt"), now);
+        var lines = new ArrayList<>(Text.wrapped("", title, width));
+        lines.addAll(Text.wrapped("    ", Text.of(run, "type") + " > " + Text.of(run, "rule"), width));
+        var note = note(run, now);
+        if (!note.equals(Text.NOTHING)) {
+            lines.addAll(Text.wrapped("    ", Text.shortened(note, 2 * width), width));
+        }
+        return lines;
     }
 
     @Override

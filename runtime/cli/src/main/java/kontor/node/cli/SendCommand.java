@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
             "Send a message (an event or a command).",
             "",
             "The message is on disk before this command returns. With --wait, it blocks until the runs that the"
-                    + " message started have ended, and exits with 1 if one of them failed."
+                    + " message started have ended, prints the answer of a command, and exits with 1 if a run was refused or has failed."
+                    + " If the time runs out first, it says so and exits with 0, because the message is accepted."
         },
         footer = {
             "",
@@ -91,7 +92,7 @@ final class SendCommand extends NodeCommand {
         var body = answer.body();
         var again = body.path("duplicate").asBoolean() ? ", as it was before: nothing was started again" : "";
         out().println("accepted " + Text.of(body, "id") + again);
-        if (body.has("result")) {
+        if (body.hasNonNull("result")) {
             out().println(pretty(body.get("result")));
         }
         if (!body.path("runs").isEmpty()) {
@@ -99,10 +100,19 @@ final class SendCommand extends NodeCommand {
         }
         out().flush();
         error(body, "the command was refused: ");
-        body.path("runs").forEach(run -> error(run, "run " + Text.of(run, "id") + " failed: "));
+        body.path("runs")
+                .valueStream()
+                .filter(run -> !run.path("error")
+                        .path("detail")
+                        .equals(body.path("error").path("detail")))
+                .forEach(run -> error(run, "run " + Text.of(run, "id") + ending(run)));
         if (wait != null && wait > 0 && answer.status() == 202) {
             err().println("not done within " + wait + " s; ./kontor runs RUN shows its progress");
         }
+    }
+
+    private static String ending(JsonNode run) {
+        return run.path("state").asText().equals("refused") ? " was refused: " : " failed: ";
     }
 
     private void error(JsonNode of, String what) {

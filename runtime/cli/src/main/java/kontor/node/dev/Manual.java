@@ -23,6 +23,8 @@ public final class Manual {
     private static final Pattern ENTRY = Pattern.compile("- \\[(.+?)]\\((.+?\\.md)\\): (.*)");
     private static final Pattern LINK = Pattern.compile("\\[((?:[^\\[\\]`]|`[^`]*`)+)]\\(([\\w./-]+\\.md)(#[^)]*)?\\)");
 
+    private static final String UNLESS_COMMAND = ", or is refused if it answers a command";
+
     private final Path folder;
     private final List<Page> pages = new ArrayList<>();
 
@@ -138,7 +140,8 @@ public final class Manual {
                 var text = new StringBuilder();
                 for (int i = 0; i < Math.min(heads.size(), cells.size()); i++) {
                     if (!cells.get(i).isBlank()) {
-                        text.append(heads.get(i).strip() + ": " + cells.get(i).strip() + "\n");
+                        text.append(heads.get(i).strip() + ": "
+                                + cells.get(i).strip().replace("¹", UNLESS_COMMAND) + "\n");
                     }
                 }
                 found.add(text.toString());

@@ -2,12 +2,13 @@ package kontor.node.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.List;
 import kontor.kernel.model.Json;
 import kontor.node.cli.terminal.Text;
 import org.junit.jupiter.api.Test;
 
-/** A history that is too wide for a table. */
+/** Histories and runs that are too wide for a table. */
 class HistoryViewTest {
     private static List<String> lines(String event, String change) {
         return HistoryView.lines(Json.parse("""
@@ -38,5 +39,18 @@ class HistoryViewTest {
 
         assertThat(lines).allMatch(line -> Text.length(line) <= 80);
         assertThat(String.join("", lines).replace(" ", "")).endsWith("note" + note.replace(" ", ""));
+    }
+
+    @Test
+    void aRunKeepsItsRuleAndItsErrorInEightyColumns() {
+        var run = Json.parse("""
+                {"id": "r01k3m9x2c4d5e6f7g8h9j0a1b", "state": "refused", "startedAt": "2030-04-01T09:30:00Z",
+                 "type": "Appointment.cancelled", "rule": "Physiotherapy.cancelAppointment",
+                 "error": {"code": "KON-2500", "detail": "the appointment has begun already, so it can no longer be cancelled by the patient"}}""");
+        var lines = RunsCommand.narrow(run, Instant.parse("2030-04-01T09:33:00Z"), 80);
+
+        assertThat(lines).allMatch(line -> Text.length(line) <= 80);
+        assertThat(String.join("", lines))
+                .contains("refused", "Physiotherapy.cancelAppointment", "KON-2500", "patient");
     }
 }

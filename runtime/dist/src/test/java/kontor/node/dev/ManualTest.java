@@ -55,6 +55,7 @@ class ManualTest {
     @Test
     void anErrorCodeIsExplainedByItsRow() {
         assertThat(manual.explanations("KON-1202")).singleElement().asString().contains("Code: KON-1202", "port");
+        assertThat(manual.explanations("KON-2404").getFirst()).contains("is retried, or is refused if");
         assertThat(manual.explanations("KON-9999")).isEmpty();
     }
 }

@@ -2,6 +2,7 @@ package kontor.node.cli.terminal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 public final class Text {
     /** The placeholder for a missing value. */
     public static final String NOTHING = "-";
+
+    private static final int MIN_WRAPPED = 20;
 
     private Text() {}
 
@@ -74,6 +77,24 @@ public final class Text {
             return text;
         }
         return text.substring(0, text.offsetByCodePoints(0, Math.max(0, max - 1))) + "…";
+    }
+
+    /** Returns a text after a label, in lines of at most this width that break after a space or a comma if they can. */
+    public static List<String> wrapped(String label, String text, int width) {
+        var lines = new ArrayList<String>();
+        int room = Math.max(MIN_WRAPPED, width - length(label));
+        var prefix = label;
+        var rest = text;
+        while (length(rest) > room) {
+            int limit = rest.offsetByCodePoints(0, room);
+            int gap = Math.max(rest.lastIndexOf(' ', limit - 1), rest.lastIndexOf(',', limit - 1));
+            int end = gap > 0 ? gap + 1 : limit;
+            lines.add((prefix + rest.substring(0, end)).stripTrailing());
+            rest = rest.substring(end);
+            prefix = " ".repeat(length(label));
+        }
+        lines.add(prefix + rest);
+        return lines;
     }
 
     /** Returns the length in code points. */
