@@ -37,7 +37,7 @@ record Document(String name, List<String> imports, List<Block> blocks) {
     /** Whether it is one of the guides to the building blocks, or a page of their reference. */
     boolean isGuideOrReference() {
         return name.matches(
-                "docs/((write|reference)/(?!editions).+|(transactions|payments|personal-data|webhooks|add/(agents|checkout|subscriptions))\\.md)");
+                "docs/((write|reference)/(?!editions).+|(transactions|payments|personal-data|policies|files|webhooks|add/(agents|checkout|subscriptions))\\.md)");
     }
 
     /** The manual with all its subfolders, the guides in the root, and the examples' pages. */

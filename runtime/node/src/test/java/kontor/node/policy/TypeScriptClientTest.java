@@ -37,10 +37,9 @@ class TypeScriptClientTest {
         site = Lending.start(folder, "");
         ClientPackage.write(site.root().get("/layouts?role=clerk").json(), project.resolve("kontor-client"));
         ClientPackage.write(site.root().get("/layouts").json(), project.resolve("everything"));
-        var guide = BLOCK.matcher(Files.readString(Path.of("../../docs/add/typescript.md")))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
+        var pages = Files.readString(Path.of("../../docs/add/typescript.md"))
+                + Files.readString(Path.of("../../docs/reference/typescript.md"));
+        var guide = BLOCK.matcher(pages).results().map(block -> block.group(1)).toList();
         assertThat(guide).isNotEmpty();
         Files.write(project.resolve("guide.tsx"), guide);
         Files.copy(Path.of("../../business-examples/shop/page/shop.js"), project.resolve("shop.js"));
