@@ -4,7 +4,7 @@ import { copyFileSync, mkdirSync } from "node:fs";
 import { posix } from "node:path";
 import process from "node:process";
 import { llmsFull, llmsIndex, markdownAt } from "./llms.js";
-import { INDEX, readNavigation, searchWeight } from "./navigation.js";
+import { INDEX, readNavigation, searchWeight, summaryOf } from "./navigation.js";
 import { readPages } from "./pages.js";
 import { addressOf, isMarkdown, locate, relative } from "./repository.js";
 
@@ -27,6 +27,7 @@ export default function (eleventy) {
   eleventy.addGlobalData("manual", { navigation, index: INDEX, version: process.env.SITE_VERSION });
   eleventy.addFilter("address", addressOf);
   eleventy.addFilter("searchWeight", (path) => searchWeight(navigation, path));
+  eleventy.addFilter("summary", (path) => summaryOf(navigation, path));
   eleventy.addFilter("from", (address, page) => relative(page, address));
   eleventy.setLayoutsDirectory("layouts");
   eleventy.addPassthroughCopy("assets");

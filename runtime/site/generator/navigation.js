@@ -26,8 +26,13 @@ export function readNavigation() {
 export function searchWeight({ sections }, path) {
   const section = sections.find(({ paths }) => paths.includes(path));
   if (path.startsWith("docs/internals/") || !section) return path === "README.md" ? 0.5 : 0;
-  if (section.title !== "Reference") return 1;
+  if (section.title !== "Reference" || path === "docs/errors.md") return 1;
   return path.startsWith("docs/") && !path.endsWith("/upgrading.md") ? 0.5 : 0.2;
+}
+
+/** Returns what the index says about a page. It has the words that people search for, also those of other engines. */
+export function summaryOf({ sections }, path) {
+  return sections.flatMap(({ groups }) => groups.flatMap(({ entries }) => entries)).find((entry) => entry.path === path)?.description;
 }
 
 function addEntry(section, item) {

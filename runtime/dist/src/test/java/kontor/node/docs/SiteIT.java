@@ -162,7 +162,7 @@ class SiteIT {
             for (var word : guides.keySet()) {
                 assertThat(shell.run("node search.mjs " + url + " " + word))
                         .as(word)
-                        .startsWith("/docs/write/" + guides.get(word) + ".html")
+                        .startsWith(url + "/docs/write/" + guides.get(word) + ".html")
                         .doesNotContain("/internals/");
             }
             assertThat(shell.run("node search.mjs " + url + " KON-2414")).contains("/docs/errors.html");
