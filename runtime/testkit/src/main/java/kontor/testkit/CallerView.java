@@ -84,23 +84,12 @@ public final class CallerView {
     /** Whether the caller may make these changes. */
     @SafeVarargs
     public final <E> boolean mayUpdate(Noun<E> noun, String id, Change<E>... changes) {
-        var body = Json.object();
         for (var change : changes) {
             if (grants.scope(model(noun)).noun().field(change.field()) == null) {
                 return false;
             }
-            body.putObject(change.field()).set(operator(change.kind()), Json.of(change.value()));
         }
-        return mayWrite(noun, () -> id, writes -> writes.update(body, asked()));
-    }
-
-    private static String operator(Change.Kind kind) {
-        return switch (kind) {
-            case SET, CLEAR -> "$set";
-            case ADD -> "$inc";
-            case APPEND -> "$append";
-            case REMOVE -> "$remove";
-        };
+        return mayWrite(noun, () -> id, writes -> writes.update(ClientWrites.patch(List.of(changes)), asked()));
     }
 
     /** Whether the caller may delete this entity. */

@@ -36,7 +36,7 @@ import kontor.testkit.virtual.Witness;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Disturbs one play of a story: messages arrive early, steps are slow, and calls fail once. Each disturbance is named by a sentence, and whether it
+ * Disturbs one play of a story: messages arrive early, steps are slow, calls fail once, and shards start late after an outage. Each disturbance is named by a sentence, and whether it
  * happens depends only on the seed and that name. Leaving one out therefore changes no other.
  */
 final class Disturbances {
@@ -95,6 +95,19 @@ final class Disturbances {
     boolean isEarly(int message, String type) {
         return happens(
                 "message " + message + " (" + type + ") arrives before the earlier ones are handled", "early", 50);
+    }
+
+    /** Returns how late a shard starts after an outage, which changes the order of the work that is overdue. */
+    Duration startOf(int shard, int outage, Instant now) {
+        var name = "the overdue work of shard " + shard + " starts late after outage " + outage;
+        return happens(name, "start", 25) ? holdUp(name, now) : Duration.ZERO;
+    }
+
+    private Duration holdUp(String what, Instant now) {
+        var duration = Duration.ofMillis(1 + draw("duration of " + what, SLOWEST_MILLIS));
+        delay(now, duration);
+        slowUntil = Collections.max(List.of(slowUntil, now.plus(duration)));
+        return duration;
     }
 
     /** Returns the time until which they still hold up work; null if they hold up none. */
@@ -174,11 +187,7 @@ final class Disturbances {
                     step = "step " + index + " (" + (kind.word() + " " + target).strip() + ") of "
                             + nameOf(Objects.requireNonNull(run));
                     if (happens(step + " is slow", "slow", 5)) {
-                        var duration = Duration.ofMillis(1 + draw("duration of " + step, SLOWEST_MILLIS));
-                        var now = clock.get();
-                        delay(now, duration);
-                        slowUntil = Collections.max(List.of(slowUntil, now.plus(duration)));
-                        wait.accept(duration);
+                        wait.accept(holdUp(step, clock.get()));
                     }
                 }
             };

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The disturbed plays of one story. They are played when the first assertion needs them, and kept for the next. */
@@ -100,8 +101,11 @@ final class ManyOrders {
                 : cause.toString();
         text.append('\n').append(reason);
         if (failure.play().end() instanceof Playthrough end && !reason.contains(Rehearsal.HAPPENED)) {
-            text.append(Rehearsal.HAPPENED).append(end.transcript());
+            text.append(Rehearsal.HAPPENED).append(end.transcript().folded());
         }
+        Stream.of(cause.getSuppressed())
+                .filter(Hints.class::isInstance)
+                .forEach(hints -> text.append('\n').append(hints.getMessage()));
         return new AssertionError(text.toString(), cause);
     }
 }

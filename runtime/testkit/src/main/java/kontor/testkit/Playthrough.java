@@ -16,6 +16,7 @@ import kontor.kernel.entity.StepKey;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.message.Admission;
+import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.FieldMigration;
@@ -51,6 +52,7 @@ final class Playthrough {
     private final VirtualNode node;
     private final List<Submission> submissions = new ArrayList<>();
     private int given;
+    private int outages;
 
     /** Whether messages have been submitted whose work may not be done. */
     private boolean isPending;
@@ -112,6 +114,9 @@ final class Playthrough {
         events.forEach(event -> play(event, customers));
         settle();
         submissions.forEach(Playthrough::check);
+        if (events.stream().anyMatch(StoryEvent.Write.class::isInstance)) {
+            store.everyRun().stream().filter(ClientWrites::isOfStory).forEach(ClientWrites::requireWritten);
+        }
     }
 
     private void play(StoryEvent event, TestCustomers customers) {
@@ -128,6 +133,11 @@ final class Playthrough {
                 settle();
                 arrive(verb.name(), List.of(payload.apply(new Rehearsed(this))));
             }
+            case StoryEvent.Write write -> {
+                submissions.add(node.submit(ClientWrites.message(model, write, nextMessage(), now())));
+                isPending = true;
+            }
+            case StoryEvent.Outage(var duration) -> outage(duration);
             case StoryEvent.Paying(var action) -> action.accept(customers);
             case StoryEvent.After(var duration) -> passUntil(now().plus(duration), disturbances.lateness());
             case StoryEvent.Until(var time) -> passUntil(time, Duration.ZERO);
@@ -140,15 +150,45 @@ final class Playthrough {
                 disturbances.isEarly(submissions.size() + 1, when.verb().name());
             case StoryEvent.WhenAll all ->
                 disturbances.isEarly(submissions.size() + 1, all.verb().name());
+            case StoryEvent.Write write -> isEarly(write);
             default -> false;
         };
     }
 
-    /** Submits messages once the earlier ones are accepted, and leaves their work to the next event. */
-    private void arrive(String type, List<?> payloads) {
-        while (isPending && !node.isIdle() && submissions.stream().anyMatch(one -> one.result() == null)) {
+    // A client would not change an entity that an earlier message has yet to create.
+    private boolean isEarly(StoryEvent.Write write) {
+        awaitAnswers();
+        var noun = write.noun().name();
+        boolean exists =
+                join(store.entity(noun, write.id())).filter(EntityState::exists).isPresent();
+        return isPending
+                && exists != (write instanceof StoryEvent.Create)
+                && disturbances.isEarly(submissions.size() + 1, "a write of " + noun);
+    }
+
+    /** Works until a client would have its answers: messages are accepted, and a write is done. */
+    private void awaitAnswers() {
+        while (isPending
+                && !node.isIdle()
+                && (submissions.stream().anyMatch(one -> one.result() == null) || isWriting())) {
             node.work(1);
         }
+        if (isPending && isWriting()) {
+            settle();
+        }
+    }
+
+    private boolean isWriting() {
+        return !submissions.isEmpty()
+                && submissions.getLast().message().type().equals(HttpWrite.TYPE)
+                && store.everyRun().stream()
+                        .anyMatch(run ->
+                                ClientWrites.isOfStory(run) && !run.state().ended());
+    }
+
+    /** Submits messages once the earlier ones are accepted, and leaves their work to the next event. */
+    private void arrive(String type, List<?> payloads) {
+        awaitAnswers();
         payloads.forEach(payload -> submit(type, payload));
         isPending = true;
     }
@@ -169,6 +209,14 @@ final class Playthrough {
             node.advanceTo(time.plus(disturbances.lateness().minus(late)));
         }
         settle();
+    }
+
+    private void outage(Duration duration) {
+        // Schedules count their ticks from the node's first start.
+        settle();
+        int number = ++outages;
+        node.crashUntil(now().plus(duration), shard -> disturbances.startOf(shard, number, now()));
+        passUntil(now(), disturbances.lateness());
     }
 
     private void unmigrated(String name, JsonNode entity) {
@@ -249,12 +297,17 @@ final class Playthrough {
         return new GrantedSends(model, grants, store).admit(inbound(type, payload));
     }
 
+    private String nextMessage() {
+        return MESSAGE + (submissions.size() + 1);
+    }
+
     private Admission.Inbound inbound(String type, Object payload) {
-        var id = MESSAGE + (submissions.size() + 1);
-        return new Admission.Inbound(id, Message.EVENTS, type, null, node.now(), Json.of(payload), "/" + type, null);
+        return new Admission.Inbound(
+                nextMessage(), Message.EVENTS, type, null, node.now(), Json.of(payload), "/" + type, null);
     }
 
     private void submit(String type, Object payload) {
+        ClientWrites.refuseEventOfEntity(model, type);
         var inbound = inbound(type, payload);
         // A story may play a provider's webhook or a visit to a page, which no client can post to a node.
         var internal = WebhookWords.isInternal(payload.getClass())

@@ -21,12 +21,14 @@ import kontor.kernel.entity.EntityEvent.Kind;
 import kontor.kernel.file.NewFile;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Edition;
+import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;
 import kontor.kernel.run.RunState;
 import kontor.sdk.Business;
 import kontor.sdk.Lambdas.Opener;
 import kontor.sdk.StoredFile;
+import kontor.sdk.words.Change;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Verb;
@@ -151,6 +153,8 @@ public final class Rehearsal {
                 || event instanceof StoryEvent.WhenAs
                 || event instanceof StoryEvent.WhenSeeing
                 || event instanceof StoryEvent.WhenAll
+                || event instanceof StoryEvent.Write
+                || event instanceof StoryEvent.Outage
                 || event instanceof StoryEvent.After
                 || event instanceof StoryEvent.Until;
         if (acts && unplayedFrom == null) {
@@ -160,7 +164,7 @@ public final class Rehearsal {
         return this;
     }
 
-    /** Adds an entity that already exists, without triggering any rule. */
+    /** Adds an entity that already exists, without triggering any rule. {@link #whenCreated} triggers them. */
     public <E> Rehearsal given(Noun<E> noun, E entity) {
         return add(new StoryEvent.Given(noun, entity));
     }
@@ -197,6 +201,8 @@ public final class Rehearsal {
      * <pre>{@code
      * .whenSeeing($.Task.complete, world -> new Complete(world.list($.Task).getFirst().id(), "approved", null))
      * }</pre>
+     *
+     * It waits for the work of the earlier messages, also {@link #inManyOrders}.
      */
     public <P> Rehearsal whenSeeing(Verb<P> verb, Function<Rehearsed, P> payload) {
         return add(new StoryEvent.WhenSeeing(verb, payload));
@@ -207,12 +213,38 @@ public final class Rehearsal {
         return add(new StoryEvent.WhenAll(verb, List.copyOf(payloads)));
     }
 
+    /** A client creates an entity, as {@code POST /db} does, which triggers its rules. The story fails if the write is refused. */
+    public <E> Rehearsal whenCreated(Noun<E> noun, E entity) {
+        var state = Json.of(entity);
+        return add(new StoryEvent.Create(noun, state.path("id").asText(""), state));
+    }
+
+    /**
+     * A client changes fields of an entity, as {@code PATCH /db} does, which triggers its rules. The story fails if the write is refused.
+     *
+     * @throws IllegalArgumentException if two changes are of the same field
+     */
+    @SafeVarargs
+    public final <E> Rehearsal whenUpdated(Noun<E> noun, String id, Change<E>... changes) {
+        var patch = ClientWrites.patch(List.of(changes));
+        if (patch.size() < changes.length) {
+            throw new IllegalArgumentException("whenUpdated of " + noun.name() + " '" + id
+                    + "' changes a field twice; expected one change for each field, so use a second whenUpdated");
+        }
+        return add(new StoryEvent.Update(noun, id, patch));
+    }
+
+    /** A client deletes an entity, as {@code DELETE /db} does, which triggers its rules. The story fails if the write is refused. */
+    public Rehearsal whenDeleted(Noun<?> noun, String id) {
+        return add(new StoryEvent.Delete(noun, id));
+    }
+
     /** Sets a customer's default payment method from this point of the story on. */
     public Rehearsal givenPaymentMethod(String customer, TestPaymentMethod method) {
         return whenCustomers(customers -> customers.setPaymentMethod(customer, method));
     }
 
-    /** Lets a customer pay, or save a method, through the checkout link with this id. Nothing is paid if the link is closed or the card is declined. */
+    /** Lets a customer pay, or save a method, through the checkout link with this id. Nothing is paid if the link is closed or the card is declined; the transcript then says so. */
     public Rehearsal whenPays(String link, TestPaymentMethod method) {
         return whenCustomers(customers -> customers.pay(link, method));
     }
@@ -232,6 +264,19 @@ public final class Rehearsal {
     /** Time passes. */
     public Rehearsal after(Duration duration) {
         return add(new StoryEvent.After(duration));
+    }
+
+    /**
+     * The node is down for this long, and then starts again. Timers that are overdue fire late, and each schedule catches up as its
+     * {@link kontor.sdk.Missed} policy says. Time also passes at the simulated Stripe. {@link #inManyOrders} varies the order of the overdue work.
+     *
+     * @throws IllegalArgumentException if the duration is negative
+     */
+    public Rehearsal afterOutage(Duration duration) {
+        if (duration.isNegative()) {
+            throw new IllegalArgumentException("afterOutage(" + duration + "): expected a duration of zero or more");
+        }
+        return add(new StoryEvent.Outage(duration));
     }
 
     /** Time passes until an instant. */
@@ -421,20 +466,22 @@ public final class Rehearsal {
             repetitions.notes().forEach(playthrough.transcript()::note);
             throw new AssertionError("the story ends differently when the node dies " + chance.point() + " (at "
                     + chance.point().at() + "); - without the crash, + with it:\n" + String.join("\n", difference)
-                    + HAPPENED + playthrough.transcript());
+                    + HAPPENED + playthrough.transcript().folded());
         }
     }
 
     private Rehearsal verify(Consumer<Rehearsed> assertion) {
-        assertion.accept(end());
+        var explained = Hints.addedTo(assertion);
+        explained.accept(end());
         if (disturbed != null) {
-            disturbed.verify(assertion);
+            disturbed.verify(explained);
         }
         return this;
     }
 
     private static AssertionError failed(String expected, Object instead, Rehearsed world) {
-        return new AssertionError("expected " + expected + "\ninstead: " + instead + HAPPENED + world.transcript());
+        return new AssertionError("expected " + expected + "\ninstead: " + instead + HAPPENED
+                + world.transcript().folded());
     }
 
     private <T> Rehearsal some(String what, Function<Rehearsed, List<T>> look, Predicate<? super T> test) {
@@ -529,7 +576,7 @@ public final class Rehearsal {
                 _ -> true);
     }
 
-    /** Passes the world at this point of the story to custom assertions. */
+    /** Passes the world at this point of the story to custom assertions. Their failure gets a suppressed exception that lists the runs in trouble. */
     public Rehearsal then(Consumer<Rehearsed> look) {
         return verify(look);
     }

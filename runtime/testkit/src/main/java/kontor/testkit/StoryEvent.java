@@ -1,5 +1,6 @@
 package kontor.testkit;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,11 +29,30 @@ sealed interface StoryEvent {
     /** A message comes from outside, with a payload computed from the world at that moment. */
     record WhenSeeing(Verb<?> verb, Function<Rehearsed, ?> payload) implements StoryEvent {}
 
+    /** A client writes an entity, as through {@code /db}. */
+    sealed interface Write extends StoryEvent {
+        Noun<?> noun();
+
+        String id();
+    }
+
+    /** A client creates an entity. */
+    record Create(Noun<?> noun, String id, JsonNode state) implements Write {}
+
+    /** A client changes fields of an entity. */
+    record Update(Noun<?> noun, String id, JsonNode changes) implements Write {}
+
+    /** A client deletes an entity. */
+    record Delete(Noun<?> noun, String id) implements Write {}
+
     /** Customers act at Stripe. */
     record Paying(Consumer<TestCustomers> action) implements StoryEvent {}
 
     /** Time passes. */
     record After(Duration duration) implements StoryEvent {}
+
+    /** Time passes while the node is down. */
+    record Outage(Duration duration) implements StoryEvent {}
 
     /** Time passes until an instant. */
     record Until(Instant time) implements StoryEvent {}

@@ -2,6 +2,7 @@ package kontor.testkit;
 
 import java.math.BigDecimal;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.CheckoutLink;
@@ -55,7 +56,19 @@ public final class TestCustomers {
 
     private boolean choose(String link, VirtualStripe.@Nullable Method method) {
         var session = tabs.get(link);
-        return session != null && method != null && stripe.submit(session, method, playthrough.now());
+        if (session == null) {
+            return unpaid(link, "the customer has not opened its page");
+        }
+        if (method == null) {
+            return unpaid(link, "the customer has no payment method");
+        }
+        return stripe.submit(session, method, playthrough.now())
+                || unpaid(link, "Stripe has declined the payment method, or its page has ended");
+    }
+
+    private boolean unpaid(String link, String why) {
+        playthrough.transcript().unpaid("nothing was paid through the link '" + link + "': " + why, playthrough.now());
+        return false;
     }
 
     /** Tells the node to look at a link, as a webhook or a returning customer does. */
@@ -69,7 +82,14 @@ public final class TestCustomers {
     }
 
     private boolean complete(String link, VirtualStripe.@Nullable Method method) {
-        var isAccepted = open(link) && choose(link, method);
+        if (!open(link)) {
+            var status = world().entity($.CheckoutLink, link).status();
+            return unpaid(
+                    link,
+                    "it leads to no payment page, and its status is "
+                            + status.name().toLowerCase(Locale.ROOT));
+        }
+        var isAccepted = choose(link, method);
         if (isAccepted) {
             report(link);
         }

@@ -248,7 +248,7 @@ class PaymentBalanceTest {
                                                         world.charges()
                                                                 .getFirst()
                                                                 .intent())))))
-                : failed.withReconciliation().after(days(2));
+                : failed.after(days(2)).thenNothingSends($.Refund.failed).withReconciliation();
 
         noticed.then(world -> {
             assertThat(world.sent($.Refund.failed)).hasSize(1);

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
 import kontor.kernel.backend.CleanUp;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
@@ -135,9 +136,15 @@ public final class VirtualNode {
     // --- starts and crashes
 
     private void start() {
-        epoch++;
+        start(_ -> Duration.ZERO);
+    }
 
-        shards.forEach(this::recover);
+    private void start(IntFunction<Duration> delayOfShard) {
+        epoch++;
+        for (var shard : shards) {
+            var delay = delayOfShard.apply(shard.number);
+            context.delayed(delay.isZero() ? null : delay, () -> recover(shard));
+        }
     }
 
     private void recover(VirtualShard shard) {
@@ -154,13 +161,25 @@ public final class VirtualNode {
     }
 
     private void crash(String where) {
+        die(where);
+        context.task(this::start);
+    }
+
+    /** The node dies, and time passes without it. Each shard then takes its own time to start. */
+    @ApiStatus.Internal
+    public void crashUntil(Instant time, IntFunction<Duration> delayOfShard) {
+        die("and outage until " + time);
+        context.set(time);
+        context.task(() -> start(delayOfShard));
+    }
+
+    private void die(String where) {
         context.witness.crashed(where, context.now());
 
         context.stamps = context.newStamps();
         context.join(context.stamps.resume(context.store));
         shards.forEach(VirtualShard::die);
         context.forgetTasks();
-        context.task(this::start);
     }
 
     private void crashShard(VirtualShard shard, String where) {
