@@ -28,13 +28,6 @@ public final class NamedNouns {
                 .findFirst();
     }
 
-    /** Whether a field spells out this noun with a small first letter. A wider rule would add routes and change what policies guard. */
-    static boolean spells(FieldShape field, NounModel noun) {
-        return noun.names().stream()
-                .map(name -> Character.toLowerCase(name.charAt(0)) + name.substring(1))
-                .anyMatch(field.names()::contains);
-    }
-
     private static Stream<String> newestFirst(FieldShape field) {
         return Stream.concat(Stream.of(field.name()), field.names().reversed().stream());
     }

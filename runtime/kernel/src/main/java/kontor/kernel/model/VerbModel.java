@@ -43,7 +43,11 @@ public record VerbModel(
     @ApiStatus.Internal
     public boolean isAboutEntityOf(NounModel noun) {
         var field = subject == null ? null : shape.field(subject);
-        return field != null && (field.names().contains("id") || NamedNouns.spells(field, noun));
+        return field != null
+                && (field.names().contains("id")
+                        || noun.names().stream()
+                                .map(name -> Character.toLowerCase(name.charAt(0)) + name.substring(1))
+                                .anyMatch(field.names()::contains));
     }
 
     /** Returns the answer with its {@code @Secret} components set to null. */

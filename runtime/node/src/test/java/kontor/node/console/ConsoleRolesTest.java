@@ -70,7 +70,8 @@ class ConsoleRolesTest {
     }
 
     private static boolean runsSchedule(Page page) {
-        if (!opens(page, "schedules", "Schedules", "tbody a") || button(page, "Run now").count() == 0) {
+        if (!opens(page, "schedules", "Schedules", "tbody a")
+                || button(page, "Run now").count() == 0) {
             return false;
         }
         var run = page.locator("tr").filter(hasText(Office.SCHEDULE)).getByText("Run now");
