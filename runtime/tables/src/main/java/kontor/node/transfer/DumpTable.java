@@ -184,6 +184,14 @@ final class DumpTable implements Table {
                     ? CsvTable.SURPLUS
                     : CsvTable.INCOMPLETE + "it has " + count + " of " + header.size() + " cells";
         }
+        // Where rows end with CR LF, MySQL does not escape a line feed. The rest of this text follows as a fragment.
+        if (record.ending() == DumpReader.Ending.LF
+                && !keepsReturns
+                && mayEndWithReturn()
+                && !record.cells().getLast().isQuoted()) {
+            return CsvTable.INCOMPLETE
+                    + "its last text seems to go on in the next line; export it with ENCLOSED BY '\"'";
+        }
         return record.ending() == DumpReader.Ending.NONE
                         && !record.cells().getLast().isQuoted()
                 ? CsvTable.INCOMPLETE

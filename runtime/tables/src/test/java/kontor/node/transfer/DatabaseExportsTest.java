@@ -272,6 +272,13 @@ class DatabaseExportsTest {
         }
     }
 
+    @Test
+    void aTextThatAnUnescapedLineFeedHasCutIsRefusedAndNotShortened() throws IOException {
+        var read = read("a\tA\r\nb\ttwo\nlines\r\n", TextFormat.MYSQL_OUTFILE, "id", "lastName");
+
+        assertThat(read.values("lastName").get(1)).contains("seems to go on in the next line");
+    }
+
     @SeededTest(30)
     void anyTextSurvivesEachFormat(long seed) throws IOException {
         var random = new SplittableRandom(seed);
