@@ -163,8 +163,8 @@ public final class VisibleRows {
             }
             // The store's limits are for one read.
             var total = empty.get();
-            sections.forEach(one -> Futures.await(Queries.subtotalsOfPages(
-                    store, stored.name(), one.rows(), what, part -> total.accept(one.show(part)))));
+            sections.forEach(one -> Futures.await(
+                    Queries.subtotalsOfPages(store, stored, one.rows(), what, part -> total.accept(one.show(part)))));
             return total;
         }
     }

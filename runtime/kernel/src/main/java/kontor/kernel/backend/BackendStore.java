@@ -21,7 +21,9 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Sought;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Spellings;
 import kontor.kernel.port.PrunePlan;
+import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Page;
@@ -36,6 +38,7 @@ import kontor.kernel.shard.log.JointWrite;
 import kontor.kernel.where.Breakdown;
 import kontor.kernel.where.Breakdown.Subtotal;
 import kontor.kernel.where.Filter;
+import kontor.kernel.where.Tally;
 import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
 import kontor.sdk.words.Sort;
@@ -202,12 +205,21 @@ public abstract class BackendStore implements Store {
 
     @Override
     public CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation what, int limit) {
-        return catching(() -> EntityAnswers.aggregate(backend().entities(), noun, where, what, limit));
+        return catching(() -> {
+            var tally = new Tally(backend().entities().nouns().model(noun), what);
+            return subtotals(noun, where, tally.breakdown(), tally::include).thenApply(_ -> tally.figures(limit));
+        });
     }
 
     @Override
     public CompletionStage<Void> subtotals(String noun, Filter where, Breakdown what, Consumer<Subtotal> parts) {
-        return catching(() -> backend().entities().subtotals(noun, where, what, parts));
+        return catching(() -> {
+            var model = backend().entities().nouns().model(noun);
+            // A backend takes the key of a map as it is written.
+            return what.fields().stream().anyMatch(Spellings.of(model.shape())::hasSpelledKey)
+                    ? Queries.subtotalsOfPages(this, model, where, what, parts)
+                    : backend().entities().subtotals(noun, where, what, parts);
+        });
     }
 
     /** Returns the entities after this one, deleted ones included, ordered by noun and id. The noun "" precedes all. */

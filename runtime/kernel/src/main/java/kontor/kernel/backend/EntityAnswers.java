@@ -11,12 +11,9 @@ import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.entity.Tombstone;
 import kontor.kernel.model.NounModel;
-import kontor.kernel.port.Store.Aggregation;
-import kontor.kernel.port.Store.Figure;
 import kontor.kernel.port.Store.Scored;
 import kontor.kernel.port.Vectors;
 import kontor.kernel.where.Filter;
-import kontor.kernel.where.Tally;
 import org.jspecify.annotations.Nullable;
 
 /** The requests about entities that need more than one call of {@link EntityRows}, or a rule that all backends share. */
@@ -28,12 +25,6 @@ final class EntityAnswers {
         return rows.eventOfStep(noun, id, key, since)
                 .thenApply(
                         found -> found.filter(event -> !event.time().isBefore(since) && Tombstone.of(event) == null));
-    }
-
-    static CompletionStage<List<Figure>> aggregate(
-            EntityRows rows, String noun, Filter where, Aggregation aggregation, int limit) {
-        var tally = new Tally(rows.nouns().model(noun), aggregation);
-        return rows.subtotals(noun, where, tally.breakdown(), tally::include).thenApply(_ -> tally.figures(limit));
     }
 
     static CompletionStage<Void> embed(EntityRows rows, String noun, String id, long version, float[] vector) {

@@ -9,12 +9,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import kontor.kernel.Limits;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.HistorySource;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.port.Store.Counted;
@@ -93,14 +95,30 @@ public interface Queries extends HistorySource {
     @ApiStatus.Internal
     static CompletionStage<Void> subtotalsOfPages(
             Queries store, String noun, Filter where, Breakdown what, Consumer<Subtotal> parts) {
+        return subtotalsOfPages(
+                store, noun, where, parts, row -> what.of(field -> Matching.value(row.entity(), row.id(), field)));
+    }
+
+    /** The same for a noun whose maps may spell a key in several ways. */
+    @ApiStatus.Internal
+    static CompletionStage<Void> subtotalsOfPages(
+            Queries store, NounModel noun, Filter where, Breakdown what, Consumer<Subtotal> parts) {
+        return subtotalsOfPages(
+                store,
+                noun.name(),
+                where,
+                parts,
+                row -> what.of(field -> Matching.stored(noun, row.entity(), row.id(), field)));
+    }
+
+    private static CompletionStage<Void> subtotalsOfPages(
+            Queries store, String noun, Filter where, Consumer<Subtotal> parts, Function<EntityRow, Subtotal> ofRow) {
         final class Pages {
             private static final int SIZE = 1_000;
 
             CompletionStage<Void> from(@Nullable String cursor) {
                 return store.rows(noun, where, List.of(), SIZE, cursor).thenCompose(page -> {
-                    page.items()
-                            .forEach(row ->
-                                    parts.accept(what.of(field -> Matching.value(row.entity(), row.id(), field))));
+                    page.items().forEach(row -> parts.accept(ofRow.apply(row)));
                     return page.cursor() == null ? CompletableFuture.allOf() : from(page.cursor());
                 });
             }

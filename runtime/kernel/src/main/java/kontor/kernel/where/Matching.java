@@ -58,11 +58,20 @@ public final class Matching {
     public static BiFunction<String, EntityState, JsonNode> compared(NounModel noun, String path) {
         var record = Spellings.of(noun.shape());
         var spellings = record.at(path);
-        if (record.hasSpelledKey(path)) {
-            return (_, entity) ->
-                    spellings.keyed(record.find(Objects.requireNonNullElse(entity.state(), Json.object()), path));
-        }
-        return (id, entity) -> spellings.keyed(value(entity, id, path));
+        var values = record.hasSpelledKey(path) ? record : null;
+        return (id, entity) ->
+                spellings.keyed(values == null ? value(entity, id, path) : spelled(values, entity, path));
+    }
+
+    /** Returns a field's value as it is stored. A key of a map in the path may have another spelling there. */
+    @ApiStatus.Internal
+    public static JsonNode stored(NounModel noun, EntityState entity, String id, String path) {
+        var record = Spellings.of(noun.shape());
+        return record.hasSpelledKey(path) ? spelled(record, entity, path) : value(entity, id, path);
+    }
+
+    private static JsonNode spelled(Spellings record, EntityState entity, String path) {
+        return record.find(Objects.requireNonNullElse(entity.state(), Json.object()), path);
     }
 
     /** Returns an operand as it is compared with the {@linkplain Spellings#keyed keyed} value of its field. */

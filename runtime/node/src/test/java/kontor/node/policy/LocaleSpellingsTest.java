@@ -28,6 +28,7 @@ class LocaleSpellingsTest {
                         public record Found(long rows, Map<String, Long> groups, boolean marked, String script) {}
                     }
                     """)
+            .type("club.Poster", "@Noun public record Poster(String id, java.util.Map<Locale, Long> copies) {}")
             .type("club.Jotting", "@Noun public record Jotting(String id, long times) {}")
             .type("club.Members", """
                     public final class Members implements Business {
@@ -139,5 +140,17 @@ class LocaleSpellingsTest {
         member("belgrade", "sr-Latn-RS");
 
         awaitNote("belgrade");
+    }
+
+    @Test
+    void aSumFindsTheKeyOfAMapInEachSpelling() {
+        site.create("Poster", "{'id':'a','copies':{'de-DE':3}}");
+        site.create("Poster", "{'id':'b','copies':{'de_DE':40,'fr':500}}");
+
+        assertThat(root.get("/sums/Poster?sum=copies.de-de")
+                        .json()
+                        .path("totals")
+                        .toString())
+                .contains("43");
     }
 }

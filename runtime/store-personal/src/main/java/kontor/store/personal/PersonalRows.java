@@ -210,8 +210,8 @@ final class PersonalRows {
         };
     }
 
-    private static JsonNode value(EntityRow row, String field) {
-        return Matching.value(row.entity(), row.id(), field);
+    private JsonNode value(EntityRow row, String field) {
+        return Matching.stored(noun, row.entity(), row.id(), field);
     }
 
     List<String> ids(Filter where, @Nullable String after, int limit) {

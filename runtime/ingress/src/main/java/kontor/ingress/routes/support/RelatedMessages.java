@@ -57,7 +57,9 @@ final class RelatedMessages {
 
     /** Returns those that the entity's runs have sent, earliest first. */
     List<Delayed> ofRuns(SendSteps sends) {
-        related.gaps().add("Delayed messages are left out unless a run about this entity or its rows has sent them.");
+        related.gaps()
+                .add(
+                        "Delayed messages are left out if they are overdue, or if no run about this entity or its rows has sent them.");
         return listed(runs.stream().flatMap(run -> sends.of(run).stream().flatMap(step -> pending(run, step))));
     }
 

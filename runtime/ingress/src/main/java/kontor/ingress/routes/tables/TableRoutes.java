@@ -170,7 +170,7 @@ public final class TableRoutes {
                     count + " rows match, and a sheet holds " + WorkbookExport.MAX_ROWS
                             + "; narrow the condition, or use ./kontor export --csv");
         }
-        var rows = rows(call, visible, where, row -> cells(row, columns));
+        var rows = rows(call, visible, where, row -> cells(noun, row, columns));
         var shape = new Shape.Struct(Object.class, columns, false);
         return Reply.streamed(WORKBOOK, out -> WorkbookExport.writeAll(noun.name(), shape, rows, out))
                 .with(
@@ -188,9 +188,10 @@ public final class TableRoutes {
                         .toList();
     }
 
-    private static JsonNode cells(EntityRow row, List<FieldShape> columns) {
+    private static JsonNode cells(NounModel noun, EntityRow row, List<FieldShape> columns) {
         var cells = Json.object().put("id", row.id());
-        columns.forEach(column -> cells.set(column.name(), Matching.value(row.entity(), row.id(), column.name())));
+        columns.forEach(
+                column -> cells.set(column.name(), Matching.stored(noun, row.entity(), row.id(), column.name())));
         return cells;
     }
 
