@@ -20,7 +20,8 @@ final class Batch {
             + ", set_config('lock_timeout', '1s', true), set_config('statement_timeout', '0', true)"
             + ", set_config('plan_cache_mode', 'force_generic_plan', true), set_config('jit', 'off', true)"
             + ", set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true)"
-            + ", set_config('enable_hashjoin', 'off', true), set_config('enable_mergejoin', 'off', true)");
+            + ", set_config('enable_hashjoin', 'off', true), set_config('enable_mergejoin', 'off', true)"
+            + ", set_config('enable_sort', 'off', true)");
 
     private final List<WriteQueue.Waiting> writes;
     private final Epochs epochs;

@@ -45,10 +45,18 @@ final class Changes {
         }
     }
 
-    /** Like {@link #add(String, Unnest, String)}, for an update that must find each of the rows. */
-    void addExactly(String before, Unnest some, String after) {
-        if (some.size() > 0) {
-            add(some.size(), exactly(some.size(), Sql.of(before, some.sql(), after)));
+    /** Adds the deletion of some rows, unless there are none. The fence keeps other changes of a shard's rows out. */
+    void delete(String table, Unnest keys, String lookup) {
+        if (keys.size() > 0) {
+            add(keys.size(), new KeyedChange(table, keys, lookup).delete());
+        }
+    }
+
+    /** Adds an update that must find each of some rows, unless there are none. */
+    void update(KeyedChange rows, String assignments, String condition) {
+        int count = rows.keys().size();
+        if (count > 0) {
+            add(count, exactly(count, rows.update(assignments, condition)));
         }
     }
 

@@ -92,9 +92,11 @@ final class Claims {
         }
         var statements = new ArrayList<>(List.of(Batch.SETTINGS));
         if (released.size() > 0) {
-            statements.add(Sql.of("DELETE FROM {schema}.claim c USING ", released.sql(), """
-                     WHERE c.noun = u.noun AND c.field = u.field AND c.value = u.value
-                    AND c.id = u.id AND c.version <= u.version"""));
+            var rows = new KeyedChange(
+                    "{schema}.claim", released, "t.noun = u.noun AND t.field = u.field AND t.value = u.value");
+            // Another node's claim of the same value changes the row, too.
+            statements.add(rows.lock());
+            statements.add(Sql.of(rows.delete(), " AND t.id = u.id AND t.version <= u.version"));
         }
         statements.add(Sql.of("INSERT INTO {schema}.claim AS c SELECT * FROM ", claimed.sql(), """
                  ORDER BY 1, 2, 3 ON CONFLICT (noun, field, value) DO UPDATE

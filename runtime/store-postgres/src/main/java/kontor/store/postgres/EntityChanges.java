@@ -57,12 +57,12 @@ final class EntityChanges {
     }
 
     void addTo(Changes changes) {
-        changes.add("DELETE FROM {schema}.event e USING ", purged, " WHERE e.noun = u.noun AND e.id = u.id");
+        changes.delete("{schema}.event", purged, "t.noun = u.noun AND t.id = u.id");
         for (var one : tables.values()) {
-            changes.addExactly(
-                    "DELETE FROM " + one.table().relation() + " t USING ",
-                    one.purged(),
-                    " WHERE t.id = u.id AND t._version = u.version");
+            int purges = one.purged().size();
+            if (purges > 0) {
+                changes.add(purges, Changes.exactly(purges, RowChange.delete(one.table(), one.purged())));
+            }
             var added = one.rows().values().stream().filter(RowChange::isNew).toList();
             var updated =
                     one.rows().values().stream().filter(row -> !row.isNew()).toList();
@@ -74,7 +74,7 @@ final class EntityChanges {
             }
         }
         changes.add("INSERT INTO {schema}.event SELECT * FROM ", events, "");
-        changes.add("DELETE FROM {schema}.vector v USING ", deleted, " WHERE v.noun = u.noun AND v.id = u.id");
+        changes.delete("{schema}.vector", deleted, "t.noun = u.noun AND t.id = u.id");
         changes.add("UPDATE {schema}.store s SET format = u.format FROM ", formats, " WHERE s.format < u.format");
     }
 }

@@ -160,11 +160,10 @@ final class Epochs {
                             one.head().epoch()));
             return Changes.exactly(
                     rows.size(),
-                    Sql.of(
-                            "UPDATE {schema}.shard s SET commits = u.commits, sequence = u.sequence,"
-                                    + " written_by = u.written_by FROM ",
-                            rows.sql(),
-                            " WHERE s.shard = u.shard AND s.epoch = u.epoch AND s.commits = u.commits - 1"));
+                    new KeyedChange("{schema}.shard", rows, "t.shard = u.shard")
+                            .update(
+                                    "commits = u.commits, sequence = u.sequence, written_by = u.written_by",
+                                    "t.epoch = u.epoch AND t.commits = u.commits - 1"));
         }
 
         void passed() {

@@ -13,7 +13,6 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
-import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,8 +124,9 @@ final class Known {
                     .map(Entity::id)
                     .toList();
             if (!ids.isEmpty()) {
-                versions.putAll(session.byKey(
-                        Sql.of("SELECT id, _version FROM " + table.relation() + " WHERE id", Session.anyOf(ids)),
+                versions.putAll(session.byId(
+                        "SELECT id, _version FROM " + table.relation(),
+                        ids,
                         row -> Map.entry(new Entity(table.number(), Session.text(row, 1)), row.getLong(2))));
             }
         }

@@ -120,11 +120,11 @@ final class LogChanges {
     private void addDispatches(Changes changes) {
         var rows = new Unnest("id text, source text, runs text");
         dispatched.forEach((message, its) -> rows.add(message.id(), message.source(), list(its)));
-        // The cast keeps the planner from the index of all pending messages, which it may believe to be empty.
-        changes.addExactly(
-                "UPDATE {schema}.message m SET pending = false, runs = u.runs FROM ",
-                rows,
-                " WHERE m.id = u.id AND m.source = u.source AND m.pending::int = 1");
+        changes.update(
+                new KeyedChange("{schema}.message", rows, "t.id = u.id AND t.source = u.source"),
+                "pending = false, runs = u.runs",
+                // The cast keeps the planner from the index of all pending messages, which it may believe to be empty.
+                "t.pending::int = 1");
     }
 
     private void addRuns(Changes changes) {
@@ -153,10 +153,10 @@ final class LogChanges {
         var columns = "id, state, due, packed, shard, is_row, rule, source, message, steps"
                 + (withSubjects ? ", row_key" : "");
         changes.add("INSERT INTO {schema}.run(" + columns + ") SELECT " + columns + " FROM ", added, "");
-        changes.addExactly(
-                "UPDATE {schema}.run r SET state = u.state, due = u.due, packed = u.packed, body = NULL, result = NULL FROM ",
-                moved,
-                " WHERE r.id = u.id");
+        changes.update(
+                new KeyedChange("{schema}.run", moved, "t.id = u.id"),
+                "state = u.state, due = u.due, packed = u.packed, body = NULL, result = NULL",
+                "TRUE");
     }
 
     /** Returns the steps of a new run for its own row, if the run and all of them have ended. */

@@ -17,7 +17,6 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.model.Translation;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.sql.Sql;
 
 /**
  * A noun's table: the columns that every entity has, and those of its fields.
@@ -81,12 +80,11 @@ record NounTable(int number, NounModel noun, String storedName, String name, Lis
 
     /** Reads the entities that have these ids, deleted ones included. */
     Map<String, EntityState> entities(Session session, Collection<String> ids) throws SQLException {
-        return session.byKey(
-                Sql.of(
-                        "SELECT id, _version, _created, _updated, _deleted, _hash",
-                        columns.stream().map(column -> ", " + column.quoted()).collect(Collectors.joining()),
-                        " FROM " + relation() + " WHERE id",
-                        Session.anyOf(ids)),
+        return session.byId(
+                "SELECT id, _version, _created, _updated, _deleted, _hash"
+                        + columns.stream().map(column -> ", " + column.quoted()).collect(Collectors.joining())
+                        + " FROM " + relation(),
+                ids,
                 row -> Map.entry(Session.text(row, 1), entity(row)));
     }
 

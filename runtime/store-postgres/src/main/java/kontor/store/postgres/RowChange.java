@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class RowChange {
     private static final List<String> COMMON = List.of("_version", "_created", "_updated", "_deleted", "_hash");
 
+    /** Every index of a noun holds the id, and looks as cheap as the primary key while the table is believed empty. Only that one has this order. */
+    private static final String BY_ID = "t.id >= u.id AND t.id <= u.id ORDER BY t.id";
+
     private final String id;
     private final long before;
     private final Map<String, JsonNode> fields = new HashMap<>();
@@ -63,7 +66,9 @@ final class RowChange {
         var names = new ArrayList<>(COMMON);
         table.columns().forEach(column -> names.addAll(column.types().keySet()));
         var list = "id, " + String.join(", ", names);
-        return Sql.of("INSERT INTO " + table.relation() + "(" + list + ") SELECT " + list + " FROM ", of(table, rows));
+        return Sql.of(
+                "INSERT INTO " + table.relation() + "(" + list + ") SELECT " + list + " FROM ",
+                of(table, rows).sql());
     }
 
     /** Returns the statement that updates those of the rows that are still at their versions. It calls the table {@code t}. */
@@ -78,20 +83,23 @@ final class RowChange {
                         + name + " END");
             }
         }
-        return Sql.of(
-                "UPDATE " + table.relation() + " t SET " + set + " FROM ",
-                of(table, rows),
-                " WHERE t.id = u.id AND t._version = u._before");
+        return new KeyedChange(table.relation(), of(table, rows), BY_ID)
+                .update(set.toString(), "t._version = u._before");
     }
 
-    private static Sql of(NounTable table, Collection<RowChange> rows) {
+    /** Returns the statement that deletes those rows with an {@code id} that are still at their {@code version}. */
+    static Sql delete(NounTable table, Unnest rows) {
+        return Sql.of(new KeyedChange(table.relation(), rows, BY_ID).delete(), " AND t._version = u.version");
+    }
+
+    private static Unnest of(NounTable table, Collection<RowChange> rows) {
         var columns = new StringBuilder("id text, _before bigint, _version bigint, _created numeric, _updated numeric,"
                 + " _deleted int, _hash text");
         table.columns()
                 .forEach(column -> column.types().forEach((name, type) -> columns.append(", " + name + " " + type)));
         var unnest = new Unnest(columns + ", _changed text");
         rows.forEach(row -> unnest.add(row.values(table).toArray()));
-        return unnest.sql();
+        return unnest;
     }
 
     private List<@Nullable Object> values(NounTable table) {

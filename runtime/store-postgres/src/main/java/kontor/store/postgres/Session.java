@@ -24,6 +24,8 @@ record Session(Connection connection, String quotedSchema, CommitMarks marks) {
     private static final String INDEXED =
             "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true);";
 
+    private static final String UNSORTED = INDEXED.replace(";", ", set_config('enable_sort', 'off', true);");
+
     private record Untyped(String text) {}
 
     /** Converts the current row of a result. */
@@ -100,6 +102,15 @@ record Session(Connection connection, String quotedSchema, CommitMarks marks) {
     <K, V> Map<K, V> byKey(Sql sql, Reader<Map.Entry<K, V>> reader) throws SQLException {
         var found = new HashMap<K, V>();
         indexed(sql, reader).forEach(entry -> found.put(entry.getKey(), entry.getValue()));
+        return found;
+    }
+
+    /** Like {@link #byKey}, for the rows of a noun with these ids. Without sorting, their order leaves the planner only the primary key. */
+    <K, V> Map<K, V> byId(String selectFrom, Collection<String> ids, Reader<Map.Entry<K, V>> reader)
+            throws SQLException {
+        var found = new HashMap<K, V>();
+        query(Sql.of(UNSORTED, selectFrom, " WHERE id", anyOf(ids), " ORDER BY id"), reader)
+                .forEach(entry -> found.put(entry.getKey(), entry.getValue()));
         return found;
     }
 

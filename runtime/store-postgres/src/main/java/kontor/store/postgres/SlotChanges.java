@@ -61,10 +61,7 @@ final class SlotChanges {
                 raised,
                 " ON CONFLICT (shard, peer) DO UPDATE"
                         + " SET taken = greatest(l.taken, excluded.taken), sent = greatest(l.sent, excluded.sent)");
-        changes.add(
-                "DELETE FROM {schema}.outbox o USING ",
-                sent,
-                " WHERE o.shard = u.shard AND o.peer = u.peer AND o.sequence <= u.sent");
+        changes.delete("{schema}.outbox", sent, "t.shard = u.shard AND t.peer = u.peer AND t.sequence <= u.sent");
     }
 
     private void addSlots(Changes changes) {
@@ -76,10 +73,10 @@ final class SlotChanges {
                 put,
                 " ON CONFLICT (shard, kind, name, step) DO UPDATE SET due = excluded.due, type = excluded.type,"
                         + " form = excluded.form, digest = excluded.digest, body = excluded.body");
-        changes.add(
-                "DELETE FROM {schema}.slot s USING ",
+        changes.delete(
+                "{schema}.slot",
                 deleted,
-                " WHERE s.shard = u.shard AND s.kind = u.kind AND s.name = u.name AND s.step = u.step");
+                "t.shard = u.shard AND t.kind = u.kind AND t.name = u.name AND t.step = u.step");
     }
 
     private static void add(Unnest rows, SlotKey key, Slot slot) {
