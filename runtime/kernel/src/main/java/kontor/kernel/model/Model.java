@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import kontor.kernel.Names;
@@ -51,6 +52,11 @@ public final class Model {
     private final Set<String> withoutUndo;
     private final RuleAnalysis analysis;
     private final TemplateUse.@Nullable Source overrides;
+
+    /** By rule, the last result of {@link #dataOf}. Each run that sends an email asks for it. */
+    private final Map<String, Mailing> mailings = new ConcurrentHashMap<>();
+
+    private record Mailing(TemplateUse templates, DataUse use) {}
 
     /** A business with its edition. */
     record Declared(String name, Edition edition) {
@@ -191,7 +197,16 @@ public final class Model {
     @ApiStatus.Internal
     public DataUse dataOf(String rule) {
         var use = analysis.dataOf(rule);
-        return use.mailed().isEmpty() ? use : use.with(templates(use.templates()));
+        if (use.mailed().isEmpty()) {
+            return use;
+        }
+        var known = mailings.get(rule);
+        if (known == null || !known.templates.isCurrent()) {
+            var templates = templates(use.templates());
+            known = new Mailing(templates, use.with(templates));
+            mailings.put(rule, known);
+        }
+        return known.use;
     }
 
     /** Whether the code that a run follows may register a compensation. Internal. */

@@ -1,6 +1,9 @@
 package kontor.kernel.model;
 
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -23,6 +26,7 @@ public final class TemplateUse {
     private final Source source;
     private final Set<String> files = new TreeSet<>();
     private final Set<String> words = new TreeSet<>();
+    private final Map<String, Optional<String>> texts = new HashMap<>();
     private boolean isComplete = true;
 
     /** A place with template files. */
@@ -54,12 +58,19 @@ public final class TemplateUse {
 
     private boolean read(String file) {
         var text = source.text(file);
+        texts.put(file, Optional.ofNullable(text));
         if (text != null && files.add(file)) {
             isComplete &= !text.contains(UNREADABLE);
             WORD.matcher(tagsOf(text)).results().forEach(word -> words.add(word.group()));
             INCLUSION.matcher(text).results().forEach(other -> require(other.group(1)));
         }
         return text != null;
+    }
+
+    /** Whether the source still has the same files, so that reading them again would give the same result. */
+    boolean isCurrent() {
+        return texts.entrySet().stream()
+                .allMatch(file -> file.getValue().equals(Optional.ofNullable(source.text(file.getKey()))));
     }
 
     public Set<String> files() {
