@@ -68,6 +68,25 @@ class BenchIT {
                 .contains("10 wallets, a total of 10,000,000,000", "one hot wallet, a total of 10,000,000,000");
     }
 
+    // Each connection sends an order at once, so the tenth is among them however slow the node is.
+    @Test
+    void sagaShipsItsOrdersAndCompensatesTheRefusedOnes(@TempDir Path folder) {
+        var command = Command.run(
+                "saga",
+                "--keys=5",
+                "--load=saturation",
+                "--rounds=1",
+                "--seconds=0.3",
+                "--warm-up=0",
+                "--connections=12",
+                JVM,
+                "--data=" + folder);
+
+        assertThat(command.exitCode()).as(command.err()).isZero();
+        assertThat(command.err()).doesNotContain("failed:");
+        assertThat(command.out()).contains("the stock of 5 of 5 products").containsPattern("[1-9]\\d* refunds? for");
+    }
+
     @Test
     void importCreatesAllRowsAndReportsTheBytesThatStayWithoutTheLogs(@TempDir Path folder) {
         var command = Command.run("import", "--json", "--size=500", JVM, "--data=" + folder);

@@ -22,8 +22,10 @@ class BenchTest {
             track --load open       | needs a rate
             sleep-1m --peer restate | no program for [sleep-1m]
             query --store postgres  | --store is for new nodes of track
-            query --nodes 2         | --nodes is for track, hot, transfer, the signups, failover and rolling
+            query --nodes 2         | --nodes is for track, hot, transfer, saga, the signups, failover and rolling
             transfer --peer dbos    | only the peer postgres
+            saga --peer postgres    | no program for saga
+            saga --editions         | leave out --editions
             transfer --keys 1       | needs 2 wallets or more
             rolling --nodes 1       | rolling needs two nodes or more
             track --commit-latency 5 | with --store postgres or a peer on PostgreSQL

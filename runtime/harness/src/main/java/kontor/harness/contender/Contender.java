@@ -50,6 +50,9 @@ public interface Contender extends AutoCloseable {
         return signup();
     }
 
+    /** Its order saga. */
+    Shop shop();
+
     @Override
     void close();
 }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import kontor.harness.load.Http;
 import kontor.harness.load.Template;
 import kontor.harness.load.Traffic;
@@ -26,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Kontor as a contender: one node, the nodes of a cluster with their store, or an externally started node. */
 public final class Kontor implements Bank {
-    private static final String WAIT = "Prefer: wait=60";
+    static final String WAIT = "Prefer: wait=60";
     private static final int API_ACCOUNTS = 200;
-    private static final int WALLETS_PER_IMPORT = 250;
+    private static final int ROWS_PER_IMPORT = 250;
 
     private final String name;
     private final String settings;
@@ -225,23 +227,37 @@ public final class Kontor implements Bank {
 
     private List<JsonNode> rows(String noun) {
         var rows = new ArrayList<JsonNode>();
+        eachRow(noun, rows::add);
+        return rows;
+    }
+
+    void eachRow(String noun, Consumer<JsonNode> reader) {
         var cursor = "";
         do {
             var page = http().get("/db/" + noun + "?limit=1000" + cursor);
-            page.path("items").forEach(rows::add);
+            page.path("items").forEach(reader);
             cursor = page.hasNonNull("cursor")
                     ? "&cursor=" + Http.encode(page.path("cursor").asText())
                     : "";
         } while (!cursor.isEmpty());
-        return rows;
     }
 
     @Override
     public void openWallets(long count, long cents) {
-        LongStream.range(0, count)
-                .mapToObj(wallet -> "{\"id\":\"w" + Template.digits(wallet) + "\",\"cents\":" + cents + "}")
-                .gather(Gatherers.windowFixed(WALLETS_PER_IMPORT))
-                .forEach(rows -> http().post("/import/Wallet", "{\"rows\":[" + String.join(",", rows) + "]}"));
+        importRows(
+                "Wallet",
+                LongStream.range(0, count)
+                        .mapToObj(wallet -> "{\"id\":\"w" + Template.digits(wallet) + "\",\"cents\":" + cents + "}"));
+    }
+
+    void importRows(String noun, Stream<String> rows) {
+        rows.gather(Gatherers.windowFixed(ROWS_PER_IMPORT))
+                .forEach(some -> http().post("/import/" + noun, "{\"rows\":[" + String.join(",", some) + "]}"));
+    }
+
+    @Override
+    public Shop shop() {
+        return new KontorShop(this);
     }
 
     // Each transfer adds one version to each of its two wallets.

@@ -20,7 +20,8 @@ import kontor.testkit.FreePorts;
 
 /**
  * A peer that is a program on a PostgreSQL server of its own: {@code postgres}, with one handwritten transaction for each
- * request, or {@code dbos}, with workflows. Both have the same routes, but only {@code postgres} has wallets and the whole signup.
+ * request, or {@code dbos}, with workflows. Both have the same routes, but only {@code postgres} has wallets and the whole signup,
+ * and only {@code dbos} has the saga.
  */
 public final class Postgres implements Bank {
     private final String name;
@@ -128,6 +129,11 @@ public final class Postgres implements Bank {
     private Job signups(String route) {
         var request = Template.post(route + "/c" + SLOT, "{\"email\":\"c" + SLOT + "@example.com\",\"plan\":\"pro\"}");
         return new Job(new Traffic(request::with, 200), () -> count("accounts"), "accounts", _ -> count("due") == 0);
+    }
+
+    @Override
+    public Shop shop() {
+        return new ProgramShop(http);
     }
 
     @Override

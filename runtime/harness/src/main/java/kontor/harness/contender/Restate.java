@@ -170,6 +170,11 @@ public final class Restate implements Contender {
     }
 
     @Override
+    public Shop shop() {
+        return new RestateShop(ingress, admin);
+    }
+
+    @Override
     public void close() {
         server.kill();
         program.kill();

@@ -103,7 +103,12 @@ public final class Temporal implements Contender {
 
     @Override
     public Job signup() {
-        throw BenchException.missing("Temporal has a program only for track and hot; leave it out of --peer");
+        throw BenchException.missing("Temporal has a program only for track, hot and saga; leave it out of --peer");
+    }
+
+    @Override
+    public Shop shop() {
+        return new ProgramShop(http);
     }
 
     @Override

@@ -43,7 +43,7 @@ final class Burst {
     /** Starts a node that may call a partner. */
     static Kontor start(Lineup lineup, Build build) {
         var folder = lineup.folder(build.name());
-        var conf = Folders.write(folder.resolve("kontor.conf"), "kontor.fetch.allow = [\"" + Partner.HOST + "\"]");
+        var conf = Folders.write(folder.resolve("kontor.conf"), Partner.ALLOWED);
         return lineup.kontorIn(build, folder, Map.of("KONTOR_CONF", conf.toString()));
     }
 

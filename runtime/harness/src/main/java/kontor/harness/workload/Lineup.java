@@ -20,9 +20,17 @@ final class Lineup implements AutoCloseable {
     private final Session session;
     private final List<Contender> contenders = new ArrayList<>();
     private final List<Path> folders = new ArrayList<>();
+    private boolean takesOrders;
 
     Lineup(Session session) {
         this.session = session;
+    }
+
+    /** One whose contenders have what the saga needs. */
+    static Lineup ofShops(Session session) {
+        var lineup = new Lineup(session);
+        lineup.takesOrders = true;
+        return lineup;
     }
 
     List<Contender> all() {
@@ -56,7 +64,11 @@ final class Lineup implements AutoCloseable {
     }
 
     Kontor node(Build build, List<Path> businesses, Path folder) {
-        return node(build, businesses, folder, Map.of());
+        if (!takesOrders) {
+            return node(build, businesses, folder, Map.of());
+        }
+        var conf = Folders.write(Folders.create(folder).resolve("kontor.conf"), Partner.ALLOWED);
+        return node(build, businesses, folder, Map.of("KONTOR_CONF", conf.toString()));
     }
 
     Kontor node(Build build, List<Path> businesses, Path folder, Map<String, String> environment) {
@@ -69,7 +81,8 @@ final class Lineup implements AutoCloseable {
         var shards = session.options.shards;
         var settings = (shards == null ? "" : "shards = " + shards + "\n")
                 + (session.options.standby ? "cluster.placement = standby\n" : "");
-        var conf = Folders.write(folder.resolve("kontor.conf"), "kontor {\n" + settings + "}");
+        var conf = Folders.write(
+                folder.resolve("kontor.conf"), (takesOrders ? Partner.ALLOWED : "") + "kontor {\n" + settings + "}");
         var cluster = server.cluster(build, nodes, businesses, folder, conf);
         return add(session.options.standby ? cluster.behindBalancer() : cluster);
     }

@@ -68,7 +68,7 @@ public final class Options {
             split = ",",
             paramLabel = "STORE",
             description =
-                    "The stores for track, hot, transfer, the signups, import, soak, failover and rolling: embedded, postgres or cassandra.")
+                    "The stores for track, hot, transfer, saga, the signups, import, soak, failover and rolling: embedded, postgres or cassandra.")
     private List<Store> stores = List.of();
 
     @Option(
@@ -123,7 +123,8 @@ public final class Options {
             names = "--keys",
             paramLabel = "N",
             converter = Count.class,
-            description = "The number of counters for track, or of wallets for transfer; 1000 by default.")
+            description =
+                    "The number of counters for track, of wallets for transfer, or of products for saga; 1000 by default.")
     long keys = 1_000;
 
     @Option(
@@ -182,7 +183,7 @@ public final class Options {
             split = ",",
             paramLabel = "N",
             description =
-                    "The cluster sizes for track, hot, transfer, the signups, failover and rolling, such as 1,2,3. The nodes share one"
+                    "The cluster sizes for track, hot, transfer, saga, the signups, failover and rolling, such as 1,2,3. The nodes share one"
                             + " Cassandra server, or the store given with --store.")
     List<Integer> nodes = List.of();
 
@@ -287,7 +288,7 @@ public final class Options {
                                                 && (stores.contains(Store.POSTGRES)
                                                         || peers.contains(Peer.POSTGRES)
                                                         || peers.contains(Peer.DBOS))),
-                                "--commit-latency is for track, hot, transfer and the signups, with --store postgres or a peer on PostgreSQL"),
+                                "--commit-latency is for track, hot, transfer, saga and the signups, with --store postgres or a peer on PostgreSQL"),
                         unless(nodes.stream().allMatch(n -> n >= 1), "--nodes is " + nodes + "; expected 1 or more"),
                         unless(
                                 !rates.isEmpty() || !phases.contains(Phase.OPEN) || phases.contains(Phase.SATURATION),
@@ -298,7 +299,7 @@ public final class Options {
                         unless(!transfers || keys >= 2, "--keys is " + keys + "; transfer needs 2 wallets or more"),
                         unless(
                                 nodes.isEmpty() || workloads.stream().allMatch(Workload::hasClusters),
-                                "--nodes is for track, hot, transfer, the signups, failover and rolling, not for "
+                                "--nodes is for track, hot, transfer, saga, the signups, failover and rolling, not for "
                                         + workloads),
                         unless(
                                 !workloads.contains(Workload.FAILOVER) || hasSeveralNodes(),
@@ -309,7 +310,7 @@ public final class Options {
                         unless(
                                 stores.isEmpty()
                                         || (url == null && workloads.stream().allMatch(Workload::hasStores)),
-                                "--store is for new nodes of track, hot, transfer, signup, small-signup, import, soak, failover and rolling"),
+                                "--store is for new nodes of track, hot, transfer, saga, signup, small-signup, import, soak, failover and rolling"),
                         unless(
                                 nodes.isEmpty() || !stores.contains(Store.EMBEDDED),
                                 "--nodes needs --store postgres or cassandra"),
@@ -341,8 +342,12 @@ public final class Options {
 
     private Optional<String> secondBuildUnused(List<Workload> workloads) {
         return unless(
-                !hasSecondBuild() || !(workloads.contains(Workload.AGED) || workloads.contains(Workload.BACKLOG)),
-                "aged and backlog compare two nodes of one build; choose it with --kontor");
+                        !hasSecondBuild()
+                                || !(workloads.contains(Workload.AGED) || workloads.contains(Workload.BACKLOG)),
+                        "aged and backlog compare two nodes of one build; choose it with --kontor")
+                .or(() -> unless(
+                        !editions || !workloads.contains(Workload.SAGA),
+                        "saga is written in edition 2; leave out --editions"));
     }
 
     private Optional<String> invalidValue() {
@@ -431,12 +436,16 @@ public final class Options {
         return unless(
                         peers.isEmpty() || workloads.stream().anyMatch(Workload::hasPeers),
                         "the peers have no program for " + workloads
-                                + ", only for track, hot, transfer, signup, small-signup and growth")
+                                + ", only for track, hot, transfer, saga, signup, small-signup and growth")
                 .or(() -> unless(
                         !workloads.contains(Workload.TRANSFER) || peers.stream().allMatch(Peer.POSTGRES::equals),
                         "only the peer postgres has a program for transfer"))
                 .or(() -> unless(
-                        !peers.contains(Peer.TEMPORAL) || workloads.stream().allMatch(Workload::isTrack),
-                        "the peer temporal has a program only for track and hot"));
+                        !peers.contains(Peer.TEMPORAL)
+                                || workloads.stream().allMatch(one -> one.isTrack() || one == Workload.SAGA),
+                        "the peer temporal has a program only for track, hot and saga"))
+                .or(() -> unless(
+                        !workloads.contains(Workload.SAGA) || !peers.contains(Peer.POSTGRES),
+                        "the peer postgres has no program for saga; choose among restate, dbos and temporal"));
     }
 }

@@ -20,11 +20,15 @@ import kontor.harness.system.Time;
 /** A server on the loopback address that serves some calls at a time, by default five in 20 ms each, and queues the others. */
 final class Partner implements AutoCloseable {
     static final String HOST = "127.0.0.1";
+    /** The setting that lets a node call it. */
+    static final String ALLOWED = "kontor.fetch.allow = [\"" + HOST + "\"]\n";
+
     static final int CALLS_AT_ONCE = 5;
     private static final Duration CALL = Duration.ofMillis(20);
+    private static final int CONNECTIONS = 4096;
     private static final int NO_CONTENT = 204;
 
-    private final HttpServer server;
+    private final HttpServer server = listen();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Semaphore places;
     private final Map<String, Integer> servedByPath = new ConcurrentHashMap<>();
@@ -40,14 +44,25 @@ final class Partner implements AutoCloseable {
     Partner(int callsAtOnce, Duration callTime) {
         this.places = new Semaphore(callsAtOnce, true);
         this.callTime = callTime;
-        try {
-            server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(HOST), 0), 0);
-        } catch (IOException e) {
-            throw BenchException.failed("the partner cannot listen on the loopback address", e);
-        }
         server.createContext("/", this::serve);
         server.setExecutor(threads);
         server.start();
+    }
+
+    /** A server on a free port, which is not started yet. */
+    static HttpServer listen() {
+        // By default it closes a connection after its call if 200 others are idle.
+        System.setProperty("sun.net.httpserver.maxIdleConnections", Integer.toString(CONNECTIONS));
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+        try {
+            return HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(HOST), 0), CONNECTIONS);
+        } catch (IOException e) {
+            throw BenchException.failed("the partner cannot listen on the loopback address", e);
+        }
+    }
+
+    static String url(HttpServer server) {
+        return "http://" + HOST + ":" + server.getAddress().getPort();
     }
 
     /** The seconds that so many calls take if the partner is never idle. */
@@ -77,7 +92,7 @@ final class Partner implements AutoCloseable {
 
     /** The address of the call with a number. */
     String url(long call) {
-        return "http://" + HOST + ":" + server.getAddress().getPort() + "/" + call;
+        return url(server) + "/" + call;
     }
 
     /** The number of different calls that were served. */

@@ -10,6 +10,7 @@ public enum Workload {
     TRACK(Requests::track),
     HOT(Requests::hot),
     TRANSFER(Transfers::run),
+    SAGA(Sagas::run),
     SIGNUP(Requests::signup),
     SMALL_SIGNUP(Requests::smallSignup),
     API(Requests::api),
@@ -57,7 +58,7 @@ public enum Workload {
 
     /** Whether it is a stream of requests that runs on every store. */
     boolean isStream() {
-        return isTrack() || this == TRANSFER || this == SIGNUP || this == SMALL_SIGNUP;
+        return isTrack() || this == TRANSFER || this == SAGA || this == SIGNUP || this == SMALL_SIGNUP;
     }
 
     boolean isTrack() {
