@@ -15,7 +15,11 @@ public final class Main {
 
     public static void main(String[] arguments) throws IOException {
         var email = new Email();
-        var endpoint = Endpoint.bind(new Account()).bind(email).bind(new Signup());
+        var endpoint = Endpoint.bind(new Account())
+                .bind(email)
+                .bind(new Signup())
+                .bind(new Order())
+                .bind(new Product());
         RestateHttpServer.fromEndpoint(endpoint.build())
                 .listen(Integer.parseInt(arguments[0]), LOOPBACK)
                 .toCompletionStage()
