@@ -4,18 +4,24 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.dbos.transact.DBOS;
 import dev.dbos.transact.config.DBOSConfig;
+import dev.dbos.transact.context.WorkflowOptions;
 import io.javalin.Javalin;
 import java.sql.SQLException;
 import java.util.Map;
 import javax.sql.DataSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Javalin on virtual threads, DBOS and PostgreSQL. Arguments: the program's port, and the database's. */
 public final class Main {
     private static final int CONNECTIONS = 10;
+    private static final JsonMapper JSON = new JsonMapper();
     private static final String USER = "bench";
     private static final Map<String, String> COUNTS = Map.of(
             "usage", "select coalesce(sum(usage), 0) from account",
             "accounts", "select count(*) from account",
+            "stock", "select coalesce(json_object_agg(id, stock), '{}') from product",
+            "orders",
+                    "select coalesce(json_object_agg(status, n), '{}') from (select status, count(*) n from orders group by 1) s",
             "due", "select count(*) from dbos.workflow_status where status = 'PENDING'");
     private static final String COMMITS = "select 'commits ' || pg_snapshot_xmax(pg_current_snapshot())";
     private static final String SETTINGS =
@@ -33,6 +39,7 @@ public final class Main {
                 .withDbPassword(password)
                 .withAppVersion("1"));
         var accounts = AccountWorkflows.register(dbos, pool);
+        var orders = OrderWorkflow.register(dbos, pool);
         dbos.launch();
         Javalin.create(javalin -> {
                     javalin.useVirtualThreads = true;
@@ -43,12 +50,26 @@ public final class Main {
                     var id = call.pathParam("id");
                     accounts.signup(id, id + "@example.com", "pro");
                 })
+                .post(
+                        "/orders/{id}",
+                        call -> call.result(place(orders, JSON.readValue(call.body(), Orders.Placed.class))))
+                .post("/orders/{id}/paid", call -> dbos.send(call.pathParam("id"), true, OrderWorkflow.PAID))
+                .post(
+                        "/products/{count}",
+                        call -> call.result(Integer.toString(
+                                OrderWorkflow.openProducts(pool, call.pathParam("count"), call.body()))))
                 .get("/count/{what}", call -> call.result(ask(pool, COUNTS.get(call.pathParam("what")))))
                 .get("/metrics", call -> call.result(ask(pool, COMMITS)))
                 .get(
                         "/settings",
                         call -> call.result(ask(pool, SETTINGS) + ", pool of " + CONNECTIONS + " beside DBOS's"))
                 .start("127.0.0.1", Integer.parseInt(arguments[0]));
+    }
+
+    private static String place(Orders orders, Orders.Placed order) throws SQLException {
+        try (var _ = new WorkflowOptions(order.id()).setContext()) {
+            return orders.place(order);
+        }
     }
 
     private static DataSource pool(String url, String password) {
