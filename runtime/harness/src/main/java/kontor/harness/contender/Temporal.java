@@ -13,8 +13,10 @@ import kontor.harness.load.Traffic;
 import kontor.harness.report.Sample;
 import kontor.harness.system.BenchException;
 import kontor.harness.system.Child;
+import kontor.harness.system.Folders;
 import kontor.harness.system.Tools;
 import kontor.testkit.FreePorts;
+import org.jspecify.annotations.Nullable;
 
 /** Temporal's development server on a SQLite file that syncs each commit, with a worker on its Java SDK. */
 public final class Temporal implements Contender {
@@ -25,6 +27,19 @@ public final class Temporal implements Contender {
             + " --dynamic-config-value system.forceSearchAttributesCacheRefreshOnRead=false"
             + " --dynamic-config-value system.forceNexusEndpointRefreshOnRead=false";
 
+    /** Tasks go to the worker with the response to its request, without passing a queue. */
+    private static final String EAGER = " --dynamic-config-value system.enableEagerWorkflowStart=true"
+            + " --dynamic-config-value system.enableActivityEagerExecution=true";
+
+    /** What its program runs. A saga keeps its products and orders in a PostgreSQL of its own. */
+    public enum Program {
+        COUNTERS,
+        SAGA,
+        SAGA_OF_LOCAL_ACTIVITIES
+    }
+
+    private final Program kind;
+    private final @Nullable PostgresProcess database;
     private final Http http = Http.local(FreePorts.one());
     private final String settings;
     private final Child server;
@@ -45,23 +60,32 @@ public final class Temporal implements Contender {
     }
 
     /** Starts server and program with their data in a folder. */
-    public Temporal(Sources sources, Path folder) {
+    public Temporal(Sources sources, Path folder, Program kind) {
+        this.kind = kind;
+        database = kind == Program.COUNTERS ? null : new PostgresProcess(Folders.create(folder.resolve("postgres")));
         var project = new PeerProgram(sources.peer("temporal"));
         settings = Child.run("version", folder, List.of(binary(), "--version"), Map.of())
-                        .strip() + ", development server, fsync on, " + project.settings("temporal-sdk");
+                        .strip() + ", development server, fsync on, " + project.settings("temporal-sdk")
+                + (database == null ? "" : ", eager start, " + database.version() + " for products and orders");
         int port = FreePorts.one();
         var command = new ArrayList<>(List.of(binary()));
-        command.addAll(List.of((ARGUMENTS + " --port " + port).split(" ", -1)));
+        command.addAll(List.of((ARGUMENTS + EAGER + " --port " + port).split(" ", -1)));
         server =
                 Child.start("temporal", folder, command, Map.of("GOGC", "400", "TEMPORAL_VERSION_CHECK_DISABLED", "1"));
         server.awaitReady(() -> server.output().contains("Metrics:"));
-        program = project.start(folder, List.of(http.address().getPort(), port), Map.of());
+        var activities = kind == Program.SAGA_OF_LOCAL_ACTIVITIES ? "LOCAL" : "REGULAR";
+        program = database == null
+                ? project.start(folder, List.of(http.address().getPort(), port), Map.of())
+                : project.start(
+                        folder,
+                        List.of(http.address().getPort(), port, database.port),
+                        Map.of("PGPASSWORD", database.password, "ACTIVITIES", activities));
         program.awaitReady(() -> http.answers("/usage"));
     }
 
     @Override
     public String name() {
-        return "temporal-dev";
+        return kind == Program.SAGA_OF_LOCAL_ACTIVITIES ? "temporal-dev-local" : "temporal-dev";
     }
 
     @Override
@@ -78,7 +102,9 @@ public final class Temporal implements Contender {
     public List<ProcessHandle> processes() {
         server.requireAlive();
         program.requireAlive();
-        return List.of(server.handle(), program.handle());
+        return database == null
+                ? List.of(server.handle(), program.handle())
+                : List.of(server.handle(), program.handle(), database.handle());
     }
 
     @Override
@@ -115,5 +141,8 @@ public final class Temporal implements Contender {
     public void close() {
         program.kill();
         server.kill();
+        if (database != null) {
+            database.close();
+        }
     }
 }

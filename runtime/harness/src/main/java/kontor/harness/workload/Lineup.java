@@ -97,7 +97,10 @@ final class Lineup implements AutoCloseable {
             add(new Restate(session.sources, folder("restate-tuned"), true));
         }
         if (session.options.peers.contains(Options.Peer.TEMPORAL)) {
-            add(new Temporal(session.sources, folder("temporal")));
+            var programs = takesOrders
+                    ? List.of(Temporal.Program.SAGA, Temporal.Program.SAGA_OF_LOCAL_ACTIVITIES)
+                    : List.of(Temporal.Program.COUNTERS);
+            programs.forEach(program -> add(new Temporal(session.sources, folder("temporal"), program)));
         }
         if (session.options.peers.contains(Options.Peer.DBOS)) {
             add(new Postgres(session.sources, "dbos", folder("dbos")));

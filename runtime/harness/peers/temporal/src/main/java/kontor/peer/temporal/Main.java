@@ -15,9 +15,12 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Javalin on virtual threads, and a worker. Arguments: the program's port, and the server's. */
+/**
+ * Javalin on virtual threads, and a worker. Arguments: the program's port, the server's, and for the saga that of PostgreSQL. The
+ * variable {@code ACTIVITIES} then names the kind of the saga's activities.
+ */
 public final class Main {
-    private static final String TASK_QUEUE = "counters";
+    private static final String TASK_QUEUE = "bench";
 
     /** With fewer than there are counters, requests would replay histories. */
     private static final int CACHED_WORKFLOWS = 10_000;
@@ -32,18 +35,24 @@ public final class Main {
 
     public static void main(String[] arguments) {
         var main = new Main(arguments[1]);
-        main.startWorker();
-        Javalin.create(javalin -> {
+        var routes = Javalin.create(javalin -> {
                     javalin.useVirtualThreads = true;
                     javalin.showJavalinBanner = false;
                 })
                 .post("/track/{id}", call -> call.result(Long.toString(main.increment(call.pathParam("id")))))
-                .get("/usage", call -> call.result(Long.toString(main.total())))
-                .start("127.0.0.1", Integer.parseInt(arguments[0]));
+                .get("/usage", call -> call.result(Long.toString(main.total())));
+        var workers = main.workers();
+        var worker = workers.getWorker(TASK_QUEUE);
+        if (arguments.length > 2) {
+            var kind = Order.Activities.valueOf(System.getenv("ACTIVITIES"));
+            new OrderRoutes(main.client, new OrderEffects(arguments[2]), kind).add(worker, routes);
+        }
+        workers.start();
+        routes.start("127.0.0.1", Integer.parseInt(arguments[0]));
     }
 
     // The timeouts are long because the benchmark saturates the machine.
-    private void startWorker() {
+    private WorkerFactory workers() {
         var cache = WorkerFactoryOptions.newBuilder()
                 .setUsingVirtualWorkflowThreads(true)
                 .setWorkflowCacheSize(CACHED_WORKFLOWS)
@@ -51,11 +60,12 @@ public final class Main {
         var polling = WorkerOptions.newBuilder()
                 .setUsingVirtualThreads(true)
                 .setMaxConcurrentWorkflowTaskPollers(64)
+                .setMaxConcurrentActivityTaskPollers(64)
                 .setStickyQueueScheduleToStartTimeout(Duration.ofSeconds(30))
                 .setDefaultDeadlockDetectionTimeout(9_000);
         var workers = WorkerFactory.newInstance(client, cache.build());
         workers.newWorker(TASK_QUEUE, polling.build()).registerWorkflowImplementationTypes(CounterWorkflow.class);
-        workers.start();
+        return workers;
     }
 
     private long increment(String id) {
