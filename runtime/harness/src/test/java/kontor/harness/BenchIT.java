@@ -130,6 +130,31 @@ class BenchIT {
     }
 
     @Test
+    void aNetworkLatencyDelaysBothDirectionsAndCountsTheRoundTrips(@TempDir Path folder) {
+        var command = Command.run(
+                "track",
+                "--json",
+                "--store=postgres",
+                "--shards=4",
+                "--network-latency=100",
+                "--load=single",
+                "--rounds=1",
+                "--seconds=0.3",
+                "--warm-up=0",
+                JVM,
+                "--data=" + openToPostgres(folder));
+
+        assertThat(command.exitCode()).as(command.err()).isZero();
+        assertThat(command.out().lines().map(Json::parse))
+                .filteredOn(line -> line.path("contender").asText().endsWith("100 ms each way") && line.has("median"))
+                .singleElement()
+                .satisfies(line -> {
+                    assertThat(line.at("/median/p50Millis").asDouble()).isGreaterThanOrEqualTo(200);
+                    assertThat(line.at("/median/roundTrips").asDouble()).isGreaterThanOrEqualTo(1);
+                });
+    }
+
+    @Test
     @Repeats({
         "RollingUpgradeIT#aNewNodeReplacesOneOfTheLastReleaseAndEachCoordinatesTheOther",
         "BenchIT#aCommitLatencyDelaysEveryCommitOfPostgres"

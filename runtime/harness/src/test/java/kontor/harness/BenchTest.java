@@ -29,6 +29,8 @@ class BenchTest {
             transfer --keys 1       | needs 2 wallets or more
             rolling --nodes 1       | rolling needs two nodes or more
             track --commit-latency 5 | with --store postgres or a peer on PostgreSQL
+            saga --network-latency 0 | with --store postgres or a peer on PostgreSQL
+            saga --store postgres --network-latency=-1 | expected 0 or more
             failover --nodes 1      | failover needs two nodes or more
             """)
     void wrongUsageIsExplainedBeforeAnythingStarts(String arguments, String explanation) {

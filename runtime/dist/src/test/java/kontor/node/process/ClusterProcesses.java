@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import kontor.node.history.Nodes;
 import kontor.seeds.Chaos;
 import kontor.testkit.FreePorts;
+import kontor.testkit.tools.Wire;
 
 /**
  * Several nodes as processes on one store. Their traffic to each other and to the store goes through wires that a

@@ -27,6 +27,7 @@ import kontor.seeds.Seeds;
 import kontor.seeds.TakesMinutes;
 import kontor.testkit.cassandra.CassandraServer;
 import kontor.testkit.postgres.PostgresServer;
+import kontor.testkit.tools.Wire;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

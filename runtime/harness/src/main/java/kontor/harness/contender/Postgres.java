@@ -37,12 +37,14 @@ public final class Postgres implements Bank {
     }
 
     /** Creates a database in a folder, and starts server and program. */
-    public Postgres(Sources sources, String name, Path folder) {
+    public Postgres(Sources sources, String name, Path folder, Network.Route route) {
         this.name = name;
         project = new PeerProgram(sources.peer(name));
-        server = new PostgresProcess(folder);
+        server = new PostgresProcess(folder, route);
         program = project.start(
-                folder, List.of(http.address().getPort(), server.port), Map.of("PGPASSWORD", server.password));
+                folder,
+                List.of(http.address().getPort(), server.network().port()),
+                Map.of("PGPASSWORD", server.password));
         program.awaitReady(() -> http.answers("/settings"));
     }
 

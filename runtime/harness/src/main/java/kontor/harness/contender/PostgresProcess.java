@@ -25,12 +25,13 @@ import org.jspecify.annotations.Nullable;
 public final class PostgresProcess implements AutoCloseable {
     private static final String UNPRIVILEGED = "nobody";
 
-    final int port = FreePorts.one();
+    private final int port = FreePorts.one();
     final String password = UUID.randomUUID().toString();
+    private final Network network;
     private final Child server;
     private @Nullable DistantStandby standby;
 
-    PostgresProcess(Path folder) {
+    PostgresProcess(Path folder, Network.Route route) {
         var passwordFile = Folders.write(folder.resolve("password"), password);
         var data = folder.resolve("data").toString();
         handOver(folder, passwordFile);
@@ -40,6 +41,12 @@ public final class PostgresProcess implements AutoCloseable {
         var run = command("postgres", "-D", data, "-h", "127.0.0.1", "-p", Integer.toString(port), "-k", "");
         server = Child.start("postgres", folder, run, Map.of("LC_ALL", "C"));
         server.awaitReady(() -> server.output().contains("ready to accept connections"));
+        network = new Network(port, route);
+    }
+
+    /** The way on which contenders reach it. The harness's own queries go directly. */
+    public Network network() {
+        return network;
     }
 
     static Path binaries() {
@@ -85,7 +92,7 @@ public final class PostgresProcess implements AutoCloseable {
     }
 
     String url() {
-        return "postgres://bench:" + password + "@127.0.0.1:" + port + "/postgres";
+        return "postgres://bench:" + password + "@127.0.0.1:" + network.port() + "/postgres";
     }
 
     /** The size of the tables and indexes in these schemas, after the dead versions of their rows have been removed. */
@@ -135,6 +142,7 @@ public final class PostgresProcess implements AutoCloseable {
         if (standby != null) {
             standby.close();
         }
+        network.close();
         server.close();
     }
 }

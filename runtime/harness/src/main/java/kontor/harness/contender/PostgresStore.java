@@ -15,8 +15,8 @@ public final class PostgresStore implements StoreServer {
     private int schemas;
 
     /** Starts it with its data in a folder. */
-    public PostgresStore(Path folder) {
-        server = new PostgresProcess(folder);
+    public PostgresStore(Path folder, Network.Route route) {
+        server = new PostgresProcess(folder, route);
     }
 
     @Override

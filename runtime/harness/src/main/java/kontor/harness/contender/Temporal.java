@@ -62,7 +62,9 @@ public final class Temporal implements Contender {
     /** Starts server and program with their data in a folder. */
     public Temporal(Sources sources, Path folder, Program kind) {
         this.kind = kind;
-        database = kind == Program.COUNTERS ? null : new PostgresProcess(Folders.create(folder.resolve("postgres")));
+        database = kind == Program.COUNTERS
+                ? null
+                : new PostgresProcess(Folders.create(folder.resolve("postgres")), Network.Route.DIRECT);
         var project = new PeerProgram(sources.peer("temporal"));
         settings = Child.run("version", folder, List.of(binary(), "--version"), Map.of())
                         .strip() + ", development server, fsync on, " + project.settings("temporal-sdk")
@@ -78,7 +80,10 @@ public final class Temporal implements Contender {
                 ? project.start(folder, List.of(http.address().getPort(), port), Map.of())
                 : project.start(
                         folder,
-                        List.of(http.address().getPort(), port, database.port),
+                        List.of(
+                                http.address().getPort(),
+                                port,
+                                database.network().port()),
                         Map.of("PGPASSWORD", database.password, "ACTIVITIES", activities));
         program.awaitReady(() -> http.answers("/usage"));
     }

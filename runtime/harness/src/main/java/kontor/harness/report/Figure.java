@@ -25,6 +25,7 @@ public enum Figure {
     ALLOCATED("allocatedKilobytes", "allocated KB"),
     COMMITS("commits", "commits"),
     REQUESTS("storeRequests", "requests"),
+    ROUND_TRIPS("roundTrips", "round trips"),
     MUTATIONS("mutations", "mutations"),
     FSYNCS("fsyncs", "fsyncs"),
     FLUSHES("diskFlushes", "disk flushes"),
@@ -35,7 +36,8 @@ public enum Figure {
     HEAP("heapMegabytes", "heap MB"),
     PEAK_HEAP("peakHeapMegabytes", "peak heap MB"),
     RESIDENT("residentMegabytes", "resident MB"),
-    GENERATOR("generatorCpuMicros", "generator µs");
+    GENERATOR("generatorCpuMicros", "generator µs"),
+    HARNESS("harnessCpuMicros", "harness µs");
 
     final String key;
     final String heading;

@@ -34,6 +34,15 @@ public final class Usage {
                 : processorSeconds(stat);
     }
 
+    /** Processor time so far of this process, without its children, in seconds. */
+    public static double harnessSeconds() {
+        return ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .map(time -> time.toNanos() / 1e9)
+                .orElse(Double.NaN);
+    }
+
     /** Processor time so far of the commands that this process has run to their end, in seconds. */
     public static double endedCommandsSeconds() {
         var stat = read(ProcessHandle.current(), "stat");

@@ -42,10 +42,19 @@ final class Driver {
         effectsBefore = job.effects().getAsLong();
     }
 
-    /** A contender with one latency of its commits. */
-    private record Turn(Driver driver, int commitMillis) {
+    /** A contender with one latency of its commits, and one of its network. */
+    private record Turn(Driver driver, int commitMillis, int networkMillis) {
         String name() {
-            return driver.contender.name() + (commitMillis == 0 ? "" : ", commits of " + commitMillis + " ms");
+            return driver.contender.name()
+                    + (commitMillis == 0 ? "" : ", commits of " + commitMillis + " ms")
+                    + (networkMillis == 0 ? "" : ", " + networkMillis + " ms each way");
+        }
+
+        void begin() {
+            driver.contender.postgres().ifPresent(server -> {
+                server.delayCommits(commitMillis);
+                server.network().delay(networkMillis);
+            });
         }
     }
 
@@ -60,15 +69,23 @@ final class Driver {
         for (int round = 0; round < drivers.getFirst().session.options.rounds(); round++) {
             for (var turn : round % 2 == 0 ? turns : turns.reversed()) {
                 var driver = turn.driver();
-                driver.contender.postgres().ifPresent(server -> server.delayCommits(turn.commitMillis()));
+                turn.begin();
                 table.add(label, turn.name(), driver.round(label + ", round " + (round + 1), load.apply(driver)));
             }
         }
+        // The checks and the shutdown need not wait.
+        drivers.forEach(driver ->
+                driver.contender.postgres().ifPresent(server -> server.network().delay(0)));
     }
 
     private Stream<Turn> turns() {
-        var latencies = contender.postgres().isPresent() ? session.options.commitLatencies : List.of(0);
-        return latencies.stream().distinct().map(millis -> new Turn(this, millis));
+        if (contender.postgres().isEmpty()) {
+            return Stream.of(new Turn(this, 0, 0));
+        }
+        var networks = session.options.networkLatencies.isEmpty() ? List.of(0) : session.options.networkLatencies;
+        return session.options.commitLatencies.stream()
+                .flatMap(commit -> networks.stream().map(network -> new Turn(this, commit, network)))
+                .distinct();
     }
 
     /** The number of connections to all of the contender's nodes. */
@@ -121,8 +138,10 @@ final class Driver {
 
     Sample round(String label, Load load) {
         var meter = new Meter(session, contender);
+        double harness = Usage.harnessSeconds();
         var outcome = send(label, load);
-        var sample = figures(outcome);
+        var sample =
+                figures(outcome).with(Figure.HARNESS, (Usage.harnessSeconds() - harness) * 1e6 / outcome.succeeded());
         if (job.done() != null && load.rate() == 0) {
             awaitDone();
             sample.with(Figure.DONE_RATE, outcome.succeeded() / meter.seconds());

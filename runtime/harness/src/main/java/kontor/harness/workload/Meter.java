@@ -78,6 +78,12 @@ final class Meter {
                 .with(Figure.CPU, all)
                 .with(Figure.NODE_CPU, all - store)
                 .with(Figure.STORE_CPU, store)
+                .with(
+                        Figure.ROUND_TRIPS,
+                        contender
+                                .postgres()
+                                .map(server -> server.network().roundTrips())
+                                .orElse(Double.NaN))
                 .with(Figure.WRITTEN, Usage.bytesWritten(processes) / 1024)
                 .with(Figure.DISK, Usage.diskBytes(session.scratch.root()) / 1024)
                 .with(Figure.FLUSHES, Usage.diskFlushes(session.scratch.root()));

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kontor.harness.contender.Network;
 import kontor.harness.report.Text;
 import kontor.harness.system.Time;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,14 @@ public final class Options {
             description = "The milliseconds that each commit of PostgreSQL waits for a synchronous standby, such as"
                     + " 0,5. Several values alternate.")
     List<Integer> commitLatencies = List.of(0);
+
+    @Option(
+            names = "--network-latency",
+            split = ",",
+            paramLabel = "MS",
+            description = "The milliseconds in each direction between a system and its PostgreSQL, such as 0,1. Several"
+                    + " values alternate. The relay that adds them also counts the round trips.")
+    List<Integer> networkLatencies = List.of();
 
     @Option(
             names = "--load",
@@ -282,13 +291,8 @@ public final class Options {
         return Stream.of(
                         invalidValue(),
                         secondBuildUnused(workloads),
-                        unless(
-                                commitLatencies.equals(List.of(0))
-                                        || (workloads.stream().allMatch(Workload::isStream)
-                                                && (stores.contains(Store.POSTGRES)
-                                                        || peers.contains(Peer.POSTGRES)
-                                                        || peers.contains(Peer.DBOS))),
-                                "--commit-latency is for track, hot, transfer, saga and the signups, with --store postgres or a peer on PostgreSQL"),
+                        withoutPostgres("--commit-latency", !commitLatencies.equals(List.of(0)), workloads),
+                        withoutPostgres("--network-latency", !networkLatencies.isEmpty(), workloads),
                         unless(nodes.stream().allMatch(n -> n >= 1), "--nodes is " + nodes + "; expected 1 or more"),
                         unless(
                                 !rates.isEmpty() || !phases.contains(Phase.OPEN) || phases.contains(Phase.SATURATION),
@@ -333,6 +337,15 @@ public final class Options {
                 .findFirst();
     }
 
+    private Optional<String> withoutPostgres(String option, boolean isGiven, List<Workload> workloads) {
+        boolean hasPostgres =
+                stores.contains(Store.POSTGRES) || peers.contains(Peer.POSTGRES) || peers.contains(Peer.DBOS);
+        return unless(
+                !isGiven || (hasPostgres && workloads.stream().allMatch(Workload::isStream)),
+                option
+                        + " is for track, hot, transfer, saga and the signups, with --store postgres or a peer on PostgreSQL");
+    }
+
     private Optional<String> standbyUnusable(List<Workload> workloads) {
         boolean stopsNodes = workloads.contains(Workload.FAILOVER) || workloads.contains(Workload.ROLLING);
         return unless(
@@ -367,7 +380,10 @@ public final class Options {
                         unless(connections() >= 1, "--connections is " + connections + "; expected 1 or more"),
                         unless(
                                 commitLatencies.stream().allMatch(millis -> millis >= 0),
-                                "--commit-latency is " + commitLatencies + "; expected 0 or more"))
+                                "--commit-latency is " + commitLatencies + "; expected 0 or more"),
+                        unless(
+                                networkLatencies.stream().allMatch(millis -> millis >= 0),
+                                "--network-latency is " + networkLatencies + "; expected 0 or more"))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
@@ -378,6 +394,10 @@ public final class Options {
 
     private boolean hasSeveralNodes() {
         return !nodes.contains(1) && !stores.contains(Store.EMBEDDED);
+    }
+
+    Network.Route route() {
+        return networkLatencies.isEmpty() ? Network.Route.DIRECT : Network.Route.RELAYED;
     }
 
     boolean warmsUpUntilQuiet() {

@@ -74,7 +74,7 @@ final class Stores implements AutoCloseable {
     private StoreServer start(Store store) {
         session.report.progress("starting " + store);
         var server = store == Store.POSTGRES
-                ? new PostgresStore(folder(store))
+                ? new PostgresStore(folder(store), session.options.route())
                 : new Cassandra(session.sources, folder(store));
         session.report.settings("store " + store, server.settings());
         return server;

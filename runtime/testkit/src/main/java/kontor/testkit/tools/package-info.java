@@ -1,4 +1,7 @@
-/** Finds the programs that Kontor's own integration tests need. This package is internal. Begin with {@link kontor.testkit.tools.TestTools}. */
+/**
+ * Finds the programs that Kontor's own integration tests need, and relays their connections. This package is internal. Begin with
+ * {@link kontor.testkit.tools.TestTools}.
+ */
 @ApiStatus.Internal
 @NullMarked
 package kontor.testkit.tools;

@@ -1,9 +1,8 @@
-package kontor.node.process;
+package kontor.testkit.tools;
 
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,6 +11,8 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToIntFunction;
 
@@ -19,22 +20,27 @@ import java.util.function.ToIntFunction;
  * Forwards a port's connections to another port while a gate is open. Bytes that arrive while it is closed are held
  * until it opens, as in a network outage shorter than TCP's timeout.
  */
-final class Wire implements AutoCloseable {
+public final class Wire implements AutoCloseable {
     private final ServerSocket server;
     private final int target;
     private final ToIntFunction<Socket> origin;
     private final Gate gate;
     private final List<Closeable> open = new CopyOnWriteArrayList<>();
+    private final LongAdder roundTrips = new LongAdder();
+
+    private record Connection(int origin, AtomicBoolean isUnanswered) {}
 
     /** Whether bytes pass. */
-    interface Gate {
+    public interface Gate {
         /**
+         * Whether they pass now.
+         *
          * @param origin the initiator of the connection
          * @param forth whether the bytes travel away from the initiator
          */
         boolean isOpen(int origin, boolean forth);
 
-        /** How long bytes take. */
+        /** How long bytes take. Those behind them travel meanwhile, so a delay does not limit the throughput. */
         default Duration delay(boolean forth) {
             return Duration.ZERO;
         }
@@ -46,11 +52,12 @@ final class Wire implements AutoCloseable {
     }
 
     /** Listens on a free loopback port; {@code origin} identifies the initiator of a connection. */
-    Wire(int target, ToIntFunction<Socket> origin, Gate gate) throws IOException {
+    public Wire(int target, ToIntFunction<Socket> origin, Gate gate) throws IOException {
         this(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), target, origin, gate);
     }
 
-    Wire(InetSocketAddress at, int target, ToIntFunction<Socket> origin, Gate gate) throws IOException {
+    /** The same at an address. */
+    public Wire(InetSocketAddress at, int target, ToIntFunction<Socket> origin, Gate gate) throws IOException {
         this.target = target;
         this.origin = origin;
         this.gate = gate;
@@ -58,8 +65,14 @@ final class Wire implements AutoCloseable {
         Thread.startVirtualThread(this::accept);
     }
 
-    int port() {
+    /** The port on which it listens. */
+    public int port() {
         return server.getLocalPort();
+    }
+
+    /** How often the target has begun to answer, on all connections. Requests that are sent before the first is answered count once. */
+    public long roundTrips() {
+        return roundTrips.sum();
     }
 
     private void accept() {
@@ -79,27 +92,27 @@ final class Wire implements AutoCloseable {
 
     private void connect(Socket client) {
         try {
-            var from = origin.applyAsInt(client);
+            var connection = new Connection(origin.applyAsInt(client), new AtomicBoolean());
             var behind = new Socket(InetAddress.getLoopbackAddress(), target);
             client.setTcpNoDelay(true);
             behind.setTcpNoDelay(true);
             open.add(client);
             open.add(behind);
-            pump(client, behind, from, true);
-            pump(behind, client, from, false);
+            pump(client, behind, connection, true);
+            pump(behind, client, connection, false);
         } catch (IOException e) {
             // Nothing listens at the target, so the client sees the connection close.
             close(client);
         }
     }
 
-    private void pump(Socket source, Socket sink, int from, boolean forth) throws IOException {
+    private void pump(Socket source, Socket sink, Connection connection, boolean forth) throws IOException {
         var in = source.getInputStream();
         var out = sink.getOutputStream();
         // A virtual thread is woken through two others, for each packet.
         Thread.ofPlatform().daemon().start(() -> {
-            try {
-                copy(in, out, from, forth);
+            try (var line = new DelayLine(out)) {
+                copy(in, line, connection, forth);
             } catch (IOException e) {
                 // One side is gone; so is the other.
             }
@@ -108,15 +121,17 @@ final class Wire implements AutoCloseable {
         });
     }
 
-    private void copy(InputStream in, OutputStream out, int from, boolean forth) throws IOException {
+    private void copy(InputStream in, DelayLine line, Connection connection, boolean forth) throws IOException {
         var buffer = new byte[64 * 1024];
         int count;
         while ((count = in.read(buffer)) >= 0 && !gate.cutsAt(forth, buffer, count)) {
-            while (!gate.isOpen(from, forth) && !server.isClosed()) {
+            while (!gate.isOpen(connection.origin(), forth) && !server.isClosed()) {
                 LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
             }
-            LockSupport.parkNanos(gate.delay(forth).toNanos());
-            out.write(buffer, 0, count);
+            if (connection.isUnanswered().getAndSet(forth) && !forth) {
+                roundTrips.increment();
+            }
+            line.write(buffer, count, gate.delay(forth));
         }
     }
 
@@ -130,7 +145,7 @@ final class Wire implements AutoCloseable {
     }
 
     /** Closes the connections that are open. New ones are accepted. */
-    void sever() {
+    public void sever() {
         open.forEach(this::close);
     }
 
