@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kontor.harness.contender.Network;
 import kontor.harness.report.Text;
 import kontor.harness.system.Time;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +69,7 @@ public final class Options {
             split = ",",
             paramLabel = "STORE",
             description =
-                    "The stores for track, hot, transfer, the signups, import, soak, failover and rolling: embedded, postgres or cassandra.")
+                    "The stores for track, hot, transfer, saga, the signups, import, soak, failover and rolling: embedded, postgres or cassandra.")
     private List<Store> stores = List.of();
 
     @Option(
@@ -104,6 +105,14 @@ public final class Options {
     List<Integer> commitLatencies = List.of(0);
 
     @Option(
+            names = "--network-latency",
+            split = ",",
+            paramLabel = "MS",
+            description = "The milliseconds in each direction between a system and its PostgreSQL, such as 0,1. Several"
+                    + " values alternate. The relay that adds them also counts the round trips.")
+    List<Integer> networkLatencies = List.of();
+
+    @Option(
             names = "--load",
             split = ",",
             paramLabel = "LOAD",
@@ -123,7 +132,8 @@ public final class Options {
             names = "--keys",
             paramLabel = "N",
             converter = Count.class,
-            description = "The number of counters for track, or of wallets for transfer; 1000 by default.")
+            description =
+                    "The number of counters for track, of wallets for transfer, or of products for saga; 1000 by default.")
     long keys = 1_000;
 
     @Option(
@@ -182,7 +192,7 @@ public final class Options {
             split = ",",
             paramLabel = "N",
             description =
-                    "The cluster sizes for track, hot, transfer, the signups, failover and rolling, such as 1,2,3. The nodes share one"
+                    "The cluster sizes for track, hot, transfer, saga, the signups, failover and rolling, such as 1,2,3. The nodes share one"
                             + " Cassandra server, or the store given with --store.")
     List<Integer> nodes = List.of();
 
@@ -281,13 +291,8 @@ public final class Options {
         return Stream.of(
                         invalidValue(),
                         secondBuildUnused(workloads),
-                        unless(
-                                commitLatencies.equals(List.of(0))
-                                        || (workloads.stream().allMatch(Workload::isStream)
-                                                && (stores.contains(Store.POSTGRES)
-                                                        || peers.contains(Peer.POSTGRES)
-                                                        || peers.contains(Peer.DBOS))),
-                                "--commit-latency is for track, hot, transfer and the signups, with --store postgres or a peer on PostgreSQL"),
+                        withoutPostgres("--commit-latency", !commitLatencies.equals(List.of(0)), workloads),
+                        withoutPostgres("--network-latency", !networkLatencies.isEmpty(), workloads),
                         unless(nodes.stream().allMatch(n -> n >= 1), "--nodes is " + nodes + "; expected 1 or more"),
                         unless(
                                 !rates.isEmpty() || !phases.contains(Phase.OPEN) || phases.contains(Phase.SATURATION),
@@ -298,7 +303,7 @@ public final class Options {
                         unless(!transfers || keys >= 2, "--keys is " + keys + "; transfer needs 2 wallets or more"),
                         unless(
                                 nodes.isEmpty() || workloads.stream().allMatch(Workload::hasClusters),
-                                "--nodes is for track, hot, transfer, the signups, failover and rolling, not for "
+                                "--nodes is for track, hot, transfer, saga, the signups, failover and rolling, not for "
                                         + workloads),
                         unless(
                                 !workloads.contains(Workload.FAILOVER) || hasSeveralNodes(),
@@ -309,7 +314,7 @@ public final class Options {
                         unless(
                                 stores.isEmpty()
                                         || (url == null && workloads.stream().allMatch(Workload::hasStores)),
-                                "--store is for new nodes of track, hot, transfer, signup, small-signup, import, soak, failover and rolling"),
+                                "--store is for new nodes of track, hot, transfer, saga, signup, small-signup, import, soak, failover and rolling"),
                         unless(
                                 nodes.isEmpty() || !stores.contains(Store.EMBEDDED),
                                 "--nodes needs --store postgres or cassandra"),
@@ -332,6 +337,15 @@ public final class Options {
                 .findFirst();
     }
 
+    private Optional<String> withoutPostgres(String option, boolean isGiven, List<Workload> workloads) {
+        boolean hasPostgres =
+                stores.contains(Store.POSTGRES) || peers.contains(Peer.POSTGRES) || peers.contains(Peer.DBOS);
+        return unless(
+                !isGiven || (hasPostgres && workloads.stream().allMatch(Workload::isStream)),
+                option
+                        + " is for track, hot, transfer, saga and the signups, with --store postgres or a peer on PostgreSQL");
+    }
+
     private Optional<String> standbyUnusable(List<Workload> workloads) {
         boolean stopsNodes = workloads.contains(Workload.FAILOVER) || workloads.contains(Workload.ROLLING);
         return unless(
@@ -341,8 +355,12 @@ public final class Options {
 
     private Optional<String> secondBuildUnused(List<Workload> workloads) {
         return unless(
-                !hasSecondBuild() || !(workloads.contains(Workload.AGED) || workloads.contains(Workload.BACKLOG)),
-                "aged and backlog compare two nodes of one build; choose it with --kontor");
+                        !hasSecondBuild()
+                                || !(workloads.contains(Workload.AGED) || workloads.contains(Workload.BACKLOG)),
+                        "aged and backlog compare two nodes of one build; choose it with --kontor")
+                .or(() -> unless(
+                        !editions || !workloads.contains(Workload.SAGA),
+                        "saga is written in edition 2; leave out --editions"));
     }
 
     private Optional<String> invalidValue() {
@@ -362,7 +380,10 @@ public final class Options {
                         unless(connections() >= 1, "--connections is " + connections + "; expected 1 or more"),
                         unless(
                                 commitLatencies.stream().allMatch(millis -> millis >= 0),
-                                "--commit-latency is " + commitLatencies + "; expected 0 or more"))
+                                "--commit-latency is " + commitLatencies + "; expected 0 or more"),
+                        unless(
+                                networkLatencies.stream().allMatch(millis -> millis >= 0),
+                                "--network-latency is " + networkLatencies + "; expected 0 or more"))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
@@ -373,6 +394,10 @@ public final class Options {
 
     private boolean hasSeveralNodes() {
         return !nodes.contains(1) && !stores.contains(Store.EMBEDDED);
+    }
+
+    Network.Route route() {
+        return networkLatencies.isEmpty() ? Network.Route.DIRECT : Network.Route.RELAYED;
     }
 
     boolean warmsUpUntilQuiet() {
@@ -431,12 +456,16 @@ public final class Options {
         return unless(
                         peers.isEmpty() || workloads.stream().anyMatch(Workload::hasPeers),
                         "the peers have no program for " + workloads
-                                + ", only for track, hot, transfer, signup, small-signup and growth")
+                                + ", only for track, hot, transfer, saga, signup, small-signup and growth")
                 .or(() -> unless(
                         !workloads.contains(Workload.TRANSFER) || peers.stream().allMatch(Peer.POSTGRES::equals),
                         "only the peer postgres has a program for transfer"))
                 .or(() -> unless(
-                        !peers.contains(Peer.TEMPORAL) || workloads.stream().allMatch(Workload::isTrack),
-                        "the peer temporal has a program only for track and hot"));
+                        !peers.contains(Peer.TEMPORAL)
+                                || workloads.stream().allMatch(one -> one.isTrack() || one == Workload.SAGA),
+                        "the peer temporal has a program only for track, hot and saga"))
+                .or(() -> unless(
+                        !workloads.contains(Workload.SAGA) || !peers.contains(Peer.POSTGRES),
+                        "the peer postgres has no program for saga; choose among restate, dbos and temporal"));
     }
 }
