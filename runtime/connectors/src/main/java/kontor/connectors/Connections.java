@@ -7,8 +7,10 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.concurrent.TimeUnit;
 import okhttp3.Call;
 import okhttp3.Connection;
+import okhttp3.ConnectionPool;
 import okhttp3.EventListener;
 import okhttp3.Interceptor;
 import okhttp3.OkHttpClient;
@@ -22,11 +24,17 @@ import okio.Buffer;
  * is sent once.
  */
 public final class Connections {
+    /** With OkHttp's five, most of many simultaneous calls to one service would open a connection, and pay for its handshake. */
+    private static final int MOST_IDLE = 128;
+
+    private static final int IDLE_MINUTES = 5;
+
     private Connections() {}
 
     /** Returns the builder, set up in this way. */
     public static OkHttpClient.Builder careful(OkHttpClient.Builder builder) {
-        return builder.socketFactory(new ChannelSockets())
+        return builder.connectionPool(new ConnectionPool(MOST_IDLE, IDLE_MINUTES, TimeUnit.MINUTES))
+                .socketFactory(new ChannelSockets())
                 .eventListenerFactory(_ -> new IdleCheck())
                 .addInterceptor(Connections::once);
     }
