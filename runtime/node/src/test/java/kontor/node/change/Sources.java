@@ -104,8 +104,8 @@ public record Sources(Map<String, String> files) {
         }
     }
 
-    /** Loads a business without the examples on the class path, whose nouns it may then declare itself. */
-    public Businesses loadAlone(Path folder, String name) throws IOException {
+    /** Loads businesses without the examples on the class path, whose nouns they may then declare themselves. */
+    public Businesses loadAlone(Path folder, String... names) throws IOException {
         var jar = new URL[] {jar(folder).toUri().toURL()};
         var loader = new URLClassLoader(jar, Sources.class.getClassLoader()) {
             @Override
@@ -115,11 +115,17 @@ public record Sources(Map<String, String> files) {
                 return Collections.enumeration(found);
             }
         };
-        return Businesses.of(List.of(ServiceLoader.load(Business.class, loader).stream()
+        return Businesses.of(Stream.of(names)
+                .<Class<? extends Business>>map(name -> business(loader, name))
+                .toList());
+    }
+
+    private static Class<? extends Business> business(ClassLoader loader, String name) {
+        return ServiceLoader.load(Business.class, loader).stream()
                 .filter(business -> business.type().getName().equals(name))
                 .findFirst()
                 .orElseThrow()
-                .type()));
+                .type();
     }
 
     /** Builds a new jar in a folder. Beside the sdk, its sources see the given jars, which it does not contain. */

@@ -88,7 +88,14 @@ public final class SqlConnection implements AutoCloseable {
         return callbacks;
     }
 
+    private void count(String sql) {
+        if (counter != null) {
+            counter.executing(sql);
+        }
+    }
+
     private PreparedStatement prepared(String sql) throws SQLException {
+        count(sql);
         var statement = fixed.get(sql);
         if (statement == null) {
             statement = connection.prepareStatement(sql);
@@ -98,6 +105,7 @@ public final class SqlConnection implements AutoCloseable {
     }
 
     private PreparedStatement dynamic(String sql) throws SQLException {
+        count(sql);
         var statement = dynamic.get(sql);
         if (statement == null) {
             statement = connection.prepareStatement(sql);
@@ -229,6 +237,7 @@ public final class SqlConnection implements AutoCloseable {
 
     /** Executes a statement without a result. */
     public void exec(String sql) throws SQLException {
+        count(sql);
         try (var statement = connection.createStatement()) {
             statement.execute(sql);
         }
@@ -239,6 +248,7 @@ public final class SqlConnection implements AutoCloseable {
 
     /** Executes a statement that has no result but works row by row, and steps it to its end. */
     public void execToCompletion(String sql) throws SQLException {
+        count(sql);
         try (var statement = connection.createStatement()) {
             statement.executeUpdate(sql);
         }

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the steps of SQLite's virtual machine in the databases below a folder. It slows them down, so only tests use it. */
@@ -15,6 +16,7 @@ public final class StepCounter implements AutoCloseable {
 
     private final Path folder;
     private final LongAdder steps = new LongAdder();
+    private volatile Consumer<String> listener = _ -> {};
 
     private StepCounter(Path folder) {
         this.folder = folder.toAbsolutePath();
@@ -36,6 +38,15 @@ public final class StepCounter implements AutoCloseable {
 
     void advance() {
         steps.add(RESOLUTION);
+    }
+
+    /** Passes the text of each further statement to a listener, on the thread that executes it. */
+    public void onStatement(Consumer<String> next) {
+        listener = next;
+    }
+
+    void executing(String sql) {
+        listener.accept(sql);
     }
 
     public long steps() {

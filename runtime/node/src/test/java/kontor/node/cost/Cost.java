@@ -1,0 +1,27 @@
+package kontor.node.cost;
+
+import java.util.Locale;
+
+/** Something that a request takes from a store. */
+enum Cost {
+    /** Records of shards, and other writes that the node hands to its store. */
+    RECORDS(0.75),
+    /** Synced entries of the embedded store's log, or writing transactions of PostgreSQL. */
+    COMMITS(0.75),
+    STATEMENTS(0.75),
+    /** How often the node waits for an answer of PostgreSQL. */
+    TRIPS(0.75),
+    /** The rows and index entries that stay stored. */
+    BYTES(0.9);
+
+    /** The share of its budget below which a count is a gain that the budget must keep. */
+    final double floor;
+
+    Cost(double floor) {
+        this.floor = floor;
+    }
+
+    String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
