@@ -4,9 +4,9 @@ import java.util.Locale;
 
 /** Something that a request takes from a store. */
 enum Cost {
-    /** Records of shards, and other writes that the node hands to its store. */
+    /** The writes that the node hands to its store: a shard's record, or those of a transaction's shards together. */
     RECORDS(0.75),
-    /** Synced entries of the embedded store's log, or writing transactions of PostgreSQL. */
+    /** Synced entries of the embedded store's log, or the transactions in which PostgreSQL takes such writes. */
     COMMITS(0.75),
     STATEMENTS(0.75),
     /** How often the node waits for an answer of PostgreSQL. */

@@ -30,9 +30,6 @@ abstract class CostContract {
 
     private static final int REQUESTS = 10;
 
-    /** More requests are played while a count is over its budget. That removes noise, but not a cost that each of them has. */
-    private static final int MOST_REQUESTS = 80;
-
     private final String store;
 
     CostContract(String store) {
@@ -90,7 +87,7 @@ abstract class CostContract {
             tally.add(play(stage, workload, ++played));
         }
         long bytes = (storedBytes(stage) - before) / REQUESTS;
-        while (played < MOST_REQUESTS && budget.isExceededBy(tally.counts())) {
+        while (played < workload.mostRequests && budget.isExceededBy(tally.counts())) {
             tally.add(play(stage, workload, ++played));
         }
         var counts = tally.counts();

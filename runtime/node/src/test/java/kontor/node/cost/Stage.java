@@ -24,6 +24,8 @@ import kontor.node.access.Caller.Answer;
 
 /** A node with its default settings, and a partner that refuses to ship the orders whose id begins with {@code r}. */
 final class Stage implements AutoCloseable {
+    static final String WAIT = "wait=" + Patience.USUAL.toSeconds();
+
     /** Longer than a shard holds back a record that nobody waits for. */
     private static final Duration QUIET = Duration.ofMillis(40);
 
@@ -66,7 +68,7 @@ final class Stage implements AutoCloseable {
 
     /** Sends a message, and waits for the end of its run. */
     Answer ask(String type, String data, String... headers) {
-        var wait = Stream.of("Prefer", "wait=" + Patience.USUAL.toSeconds());
+        var wait = Stream.of("Prefer", WAIT);
         return send(type, data, Stream.concat(wait, Stream.of(headers)).toArray(String[]::new));
     }
 

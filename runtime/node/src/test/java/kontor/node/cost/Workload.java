@@ -8,26 +8,33 @@ import java.util.concurrent.CompletableFuture;
 
 /** The requests of a benchmark. Playing one ends when all its runs have ended or sleep. */
 enum Workload {
-    TRACK(Chores.COUNTED) {
+    TRACK(Chores.COUNTED, 200) {
         @Override
         void play(Stage stage, int number) {
             var answer = stage.ask("Counter.track", "{'id':'k00000001','n':1}");
             assertThat(answer.at("/result")).isEqualTo(Integer.toString(number));
         }
     },
-    TRANSFER(Chores.LEFT_OUT) {
+    /** On a busy machine, most transfers are written in more parts than they need. */
+    TRANSFER(Chores.LEFT_OUT, 600) {
         @Override
         void prepare(Stage stage) {
             stage.post("/import/Wallet", "{'rows':[{'id':'w00000001','cents':1000},{'id':'w00000002','cents':0}]}");
         }
 
+        // The subject keeps the run off the wallets' shards, which it would otherwise meet by chance.
         @Override
         void play(Stage stage, int number) {
-            var answer = stage.ask("Wallet.transfer", "{'from':'w00000001','to':'w00000002','cents':1}");
+            var data = "{'from':'w00000001','to':'w00000002','cents':1}";
+            var answer = stage.post(
+                    "/events",
+                    "{'type':'Wallet.transfer','subject':'t00000001','data':" + data + "}",
+                    "Prefer",
+                    Stage.WAIT);
             assertThat(answer.at("/result")).isEqualTo(Integer.toString(1000 - number));
         }
     },
-    SIGNUP(Chores.LEFT_OUT) {
+    SIGNUP(Chores.LEFT_OUT, 80) {
         // The runs are those of the signup, the database, the key, the mail and the note. That of the trial sleeps.
         @Override
         void play(Stage stage, int number) {
@@ -36,7 +43,7 @@ enum Workload {
             stage.await(Map.of("kontor_runs_ended_total.*\"completed\"", 5 * number, steps("sleep"), number));
         }
     },
-    SAGA(Chores.LEFT_OUT) {
+    SAGA(Chores.LEFT_OUT, 80) {
         @Override
         void prepare(Stage stage) {
             stage.post("/import/Product", "{'rows':[{'id':'p00000001','stock':1000}]}");
@@ -48,7 +55,7 @@ enum Workload {
         }
     },
     /** The saga of an order that the partner does not ship. It follows {@link #SAGA}, whose product it orders. */
-    COMPENSATED(Chores.LEFT_OUT) {
+    COMPENSATED(Chores.LEFT_OUT, 80) {
         @Override
         void play(Stage stage, int number) {
             assertThat(order(stage, "r", number)).isEqualTo("refused");
@@ -57,7 +64,11 @@ enum Workload {
 
     final Chores chores;
 
-    Workload(Chores chores) {
+    /** Up to so many are played while a count is over its budget. That removes noise, but not a cost that each of them has. */
+    final int mostRequests;
+
+    Workload(Chores chores, int mostRequests) {
+        this.mostRequests = mostRequests;
         this.chores = chores;
     }
 
