@@ -19,8 +19,9 @@ record Budget(String store, Workload workload, Map<Cost, Long> limits) {
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(FILE + " has no line for " + store + " " + workload.label()));
         var limits = new EnumMap<Cost, Long>(Cost.class);
+        var figures = cells.listIterator(2);
         for (var cost : Cost.values()) {
-            var cell = cells.get(2 + cost.ordinal());
+            var cell = figures.next();
             limits.put(cost, cell.equals("-") ? 0 : Long.parseLong(cell));
         }
         return new Budget(store, workload, limits);
