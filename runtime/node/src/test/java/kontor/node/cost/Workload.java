@@ -34,7 +34,7 @@ enum Workload {
             assertThat(answer.at("/result")).isEqualTo(Integer.toString(1000 - number));
         }
     },
-    SIGNUP(Chores.LEFT_OUT, 80) {
+    SIGNUP(Chores.LEFT_OUT, 240) {
         // The runs are those of the signup, the database, the key, the mail and the note. That of the trial sleeps.
         @Override
         void play(Stage stage, int number) {
