@@ -10,7 +10,6 @@ import kontor.node.change.Sources;
 /** Compiles businesses of the benchmarks. As a dependency, their jar would be loaded into the node of every other test. */
 final class BenchSources {
     private static final Path BENCH = Path.of("../bench/src/main/java/kontor/bench");
-    private static final Path SAGA = Path.of("src/test/resources/kontor/node/cost/saga");
 
     private static final String[] BUSINESSES = {
         "kontor.bench.CounterBusiness", "kontor.bench.WalletBusiness", "kontor.bench.SagaBusiness"
@@ -22,7 +21,7 @@ final class BenchSources {
         var sources = Sources.of("kontor.bench.words", "")
                 .file("META-INF/services/kontor.sdk.Business", String.join("\n", BUSINESSES));
         sources = with(sources, BENCH, List.of("CounterBusiness", "words/Counter", "WalletBusiness", "words/Wallet"));
-        sources = with(sources, SAGA, List.of("SagaBusiness", "words/Order", "words/Product"));
+        sources = with(sources, BENCH, List.of("SagaBusiness", "words/Order", "words/Product"));
         return sources.loadAlone(folder, BUSINESSES);
     }
 
