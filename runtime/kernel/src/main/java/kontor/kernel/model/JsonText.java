@@ -60,9 +60,7 @@ final class JsonText {
     }
 
     private static void write(JsonMapper mapper, JsonNode node, StringBuilder text, int depth) {
-        if (node instanceof TextNode && EscapedTexts.isWorthKeeping(node.textValue())) {
-            text.append(EscapedTexts.json(node.textValue(), JsonText::quoted));
-        } else if (node instanceof TextNode) {
+        if (node instanceof TextNode) {
             quote(node.textValue(), text);
         } else if (node instanceof ObjectNode object && depth < MAX_DEPTH) {
             writeMembers(mapper, object, text, depth + 1);
@@ -102,12 +100,6 @@ final class JsonText {
             write(mapper, list.get(i), i == 0 ? text : text.append(','), depth);
         }
         text.append(']');
-    }
-
-    private static String quoted(String value) {
-        var text = new StringBuilder(value.length() + value.length() / 8);
-        quote(value, text);
-        return text.toString();
     }
 
     private static void quote(String value, StringBuilder text) {

@@ -80,10 +80,6 @@ public final class Sizes {
 
     /** Returns the size of a string, including its quotes and escapes. */
     public static long ofText(String text) {
-        return EscapedTexts.isWorthKeeping(text) ? EscapedTexts.bytes(text, Sizes::counted) : counted(text);
-    }
-
-    private static long counted(String text) {
         long sum = text.length() + 2L;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -97,17 +96,5 @@ class JsonTextTest {
         var text = new StringBuilder();
         random.ints(random.nextInt(6), 0, CHARACTERS.length()).forEach(i -> text.append(CHARACTERS.charAt(i)));
         return text.toString();
-    }
-
-    @Test
-    void longTextsThatComeAgainOrShareTheirHashCodeKeepTheirOwnJsonAndSize() throws IOException {
-        var rest = "<p class=\"ä\">\n".repeat(30);
-        for (var start : List.of("Aa", "BB", "Aa", "\u0001", "BB")) {
-            var text = TextNode.valueOf(start + rest);
-            var expected = Json.ownMapper().writeValueAsString(text);
-
-            assertThat(Json.text(text)).isEqualTo(expected);
-            assertThat(Sizes.of(text)).isEqualTo(expected.getBytes(StandardCharsets.UTF_8).length);
-        }
     }
 }
