@@ -101,7 +101,7 @@ class ConsoleSupportTest {
         assertThat(invoice).containsText("because of Membership.created → TeaClub.bill");
         assertThat(page.locator(".timeline")).containsText("Your tea is on its way");
         assertThat(page.locator(".scheduled")).containsText("TeaClub.bill sleeping");
-        assertThat(page.locator(".unsearched")).containsText("add @Indexed to Review.author");
+        assertThat(page.locator(".unsearched").first()).containsText("add @Indexed to Review.author");
         assertThat(page.locator(".verbs button")).hasText(new String[] {"Customer.greet …"});
         screenshot(page, "1-customer");
         invoice.locator("a").first().click();

@@ -108,7 +108,9 @@ class RelatedTest {
         assertThat(read(root, "/related/Customer/kim").path("notes").toString()).contains("now belongs to another");
         assertThat(read(root, "/related/Customer/other").path("notes").toString())
                 .contains("Some rows under kim@exmaple.com are older");
-        assertThat(read(root, "/related/Customer/ada").path("notes").toString()).doesNotContain("holder");
+        assertThat(read(root, "/related/Customer/ada").path("notes").toString())
+                .contains("other capital letters")
+                .doesNotContain("holder");
     }
 
     @Test
@@ -214,8 +216,8 @@ class RelatedTest {
         var clerk = desk.with("read:Customer", "read:Invoice");
         var related = read(clerk, "/related/Customer/ada");
         assertThat(each(related.path("groups"), "noun")).containsExactly("Invoice");
-        assertThat(List.of("runs", "verbs", "notes"))
-                .allMatch(part -> related.path(part).isEmpty());
+        assertThat(List.of("runs", "verbs")).allMatch(part -> related.path(part).isEmpty());
+        assertThat(related.path("notes")).singleElement().asString().contains("An invoice or a payment whose");
         assertThat(related.toString()).doesNotContain("TeaClub", "Membership");
         assertThat(clerk.get("/related/Membership/m-ada").status()).isEqualTo(403);
     }
@@ -242,13 +244,13 @@ class RelatedTest {
     }
 
     @Test
-    void thePageAndTheSearchCostTheSameAmongTwiceTheRows() {
+    void thePageAndTheSearchCostTheSameAmongFourTimesTheRows() {
         // The store reads the beginning of an index to choose it, which levels off at about a thousand rows.
         grow(0, 1_250);
         long small = leastSteps();
-        grow(1_250, 2_500);
-        // A scan of one table would take at least twice as many steps more.
-        assertThat(leastSteps()).isLessThan(small + 1_250L * StepCounter.RESOLUTION / 2);
+        grow(1_250, 5_000);
+        // A scan of one table would take at least twice as many steps more. The count itself varies by about 3,000.
+        assertThat(leastSteps()).isLessThan(small + 3_750L * StepCounter.RESOLUTION / 2);
         assertThat(read(root, "/related/Customer/ada").path("notes").toString()).contains("the latest 200 deliveries");
     }
 

@@ -104,6 +104,10 @@ public final class RelatedRows {
 
     /** Invoices and mails know only an address, not who had it. Call this when all rows are read. */
     void noteOtherHolders() {
+        if (!addresses.isEmpty() && call.rights().seesRows("Invoice")) {
+            notes.add(
+                    "An invoice or a payment whose account spells the address with other capital letters is not listed.");
+        }
         if (history.hasLostOne(Accounts.addresses(noun, entity))) {
             notes.add("An earlier address of this entity now belongs to another. The invoices and mails under that"
                     + " address are on the page of its present holder.");
