@@ -58,9 +58,9 @@ public final class Matching {
     public static BiFunction<String, EntityState, JsonNode> compared(NounModel noun, String path) {
         var record = Spellings.of(noun.shape());
         var spellings = record.at(path);
-        var values = record.hasSpelledKey(path) ? record : null;
-        return (id, entity) ->
-                spellings.keyed(values == null ? value(entity, id, path) : spelled(values, entity, path));
+        return record.hasSpelledKey(path)
+                ? (_, entity) -> spellings.keyed(spelled(record, entity, path))
+                : (id, entity) -> spellings.keyed(value(entity, id, path));
     }
 
     /** Returns a field's value as it is stored. A key of a map in the path may have another spelling there. */

@@ -100,17 +100,18 @@ record Session(Connection connection, String quotedSchema, CommitMarks marks) {
 
     /** Like {@link #indexed}, for rows that have a key. */
     <K, V> Map<K, V> byKey(Sql sql, Reader<Map.Entry<K, V>> reader) throws SQLException {
-        var found = new HashMap<K, V>();
-        indexed(sql, reader).forEach(entry -> found.put(entry.getKey(), entry.getValue()));
-        return found;
+        return asMap(indexed(sql, reader));
     }
 
     /** Like {@link #byKey}, for the rows of a noun with these ids. Without sorting, their order leaves the planner only the primary key. */
     <K, V> Map<K, V> byId(String selectFrom, Collection<String> ids, Reader<Map.Entry<K, V>> reader)
             throws SQLException {
+        return asMap(query(Sql.of(UNSORTED, selectFrom, " WHERE id", anyOf(ids), " ORDER BY id"), reader));
+    }
+
+    private static <K, V> Map<K, V> asMap(List<Map.Entry<K, V>> entries) {
         var found = new HashMap<K, V>();
-        query(Sql.of(UNSORTED, selectFrom, " WHERE id", anyOf(ids), " ORDER BY id"), reader)
-                .forEach(entry -> found.put(entry.getKey(), entry.getValue()));
+        entries.forEach(entry -> found.put(entry.getKey(), entry.getValue()));
         return found;
     }
 
