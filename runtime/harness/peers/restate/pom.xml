@@ -56,6 +56,10 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.15.0</version>
         <configuration>
+          <compileSourceRoots>
+            <root>${project.build.sourceDirectory}</root>
+            <root>${project.basedir}/../shared/src/main/java</root>
+          </compileSourceRoots>
           <annotationProcessorPaths>
             <path>
               <groupId>dev.restate</groupId>

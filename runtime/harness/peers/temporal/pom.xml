@@ -62,6 +62,12 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.15.0</version>
+        <configuration>
+          <compileSourceRoots>
+            <root>${project.build.sourceDirectory}</root>
+            <root>${project.basedir}/../shared/src/main/java</root>
+          </compileSourceRoots>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

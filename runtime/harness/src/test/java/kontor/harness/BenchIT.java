@@ -2,7 +2,9 @@ package kontor.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 import kontor.seeds.Repeats;
 import kontor.seeds.ShortLivedJvm;
@@ -52,18 +54,8 @@ class BenchIT {
 
     @Test
     void transferCommitsEveryAcknowledgedRequestAndKeepsTheTotal(@TempDir Path folder) {
-        var command = Command.run(
-                "transfer",
-                "--keys=10",
-                "--load=saturation",
-                "--rounds=1",
-                "--seconds=0.3",
-                "--warm-up=0",
-                "--connections=4",
-                JVM,
-                "--data=" + folder);
+        var command = saturated(folder, "transfer", "--keys=10", "--connections=4");
 
-        assertThat(command.exitCode()).as(command.err()).isZero();
         assertThat(command.out())
                 .contains("10 wallets, a total of 10,000,000,000", "one hot wallet, a total of 10,000,000,000");
     }
@@ -71,18 +63,8 @@ class BenchIT {
     // Each connection sends an order at once, so the tenth is among them however slow the node is.
     @Test
     void sagaShipsItsOrdersAndCompensatesTheRefusedOnes(@TempDir Path folder) {
-        var command = Command.run(
-                "saga",
-                "--keys=5",
-                "--load=saturation",
-                "--rounds=1",
-                "--seconds=0.3",
-                "--warm-up=0",
-                "--connections=12",
-                JVM,
-                "--data=" + folder);
+        var command = saturated(folder, "saga", "--keys=5", "--connections=12");
 
-        assertThat(command.exitCode()).as(command.err()).isZero();
         assertThat(command.err()).doesNotContain("failed:");
         assertThat(command.out()).contains("the stock of 5 of 5 products").containsPattern("[1-9]\\d* refunds? for");
     }
@@ -109,49 +91,43 @@ class BenchIT {
 
     @Test
     void aCommitLatencyDelaysEveryCommitOfPostgres(@TempDir Path folder) {
-        var command = Command.run(
-                "track",
-                "--json",
-                "--store=postgres",
-                "--commit-latency=0,300",
-                "--load=single",
-                "--rounds=2",
-                "--seconds=0.5",
-                "--warm-up=0",
-                JVM,
-                "--data=" + openToPostgres(folder));
+        var median =
+                medianOnPostgres(folder, "commits of 300 ms", "--commit-latency=0,300", "--rounds=2", "--seconds=0.5");
 
-        assertThat(command.exitCode()).as(command.err()).isZero();
-        assertThat(command.out().lines().map(Json::parse))
-                .filteredOn(line -> line.path("contender").asText().endsWith("commits of 300 ms") && line.has("median"))
-                .singleElement()
-                .satisfies(line ->
-                        assertThat(line.at("/median/p50Millis").asDouble()).isGreaterThanOrEqualTo(300));
+        assertThat(median.path("p50Millis").asDouble()).isGreaterThanOrEqualTo(300);
     }
 
     @Test
     void aNetworkLatencyDelaysBothDirectionsAndCountsTheRoundTrips(@TempDir Path folder) {
-        var command = Command.run(
-                "track",
-                "--json",
-                "--store=postgres",
-                "--shards=4",
-                "--network-latency=100",
-                "--load=single",
-                "--rounds=1",
-                "--seconds=0.3",
-                "--warm-up=0",
-                JVM,
-                "--data=" + openToPostgres(folder));
+        var median = medianOnPostgres(
+                folder, "100 ms each way", "--shards=4", "--network-latency=100", "--rounds=1", "--seconds=0.3");
 
+        assertThat(median.path("p50Millis").asDouble()).isGreaterThanOrEqualTo(200);
+        assertThat(median.path("roundTrips").asDouble()).isGreaterThanOrEqualTo(1);
+    }
+
+    private static Command saturated(Path folder, String... arguments) {
+        return passing(folder, arguments, "--load=saturation", "--rounds=1", "--seconds=0.3");
+    }
+
+    /** Returns the figures of single {@code track} requests, for the contender whose name has this ending. */
+    private static JsonNode medianOnPostgres(Path folder, String ending, String... options) {
+        var medians = passing(openToPostgres(folder), options, "track", "--json", "--store=postgres", "--load=single")
+                .out()
+                .lines()
+                .map(Json::parse)
+                .filter(line -> line.path("contender").asText().endsWith(ending) && line.has("median"))
+                .toList();
+        assertThat(medians).hasSize(1);
+        return medians.getFirst().path("median");
+    }
+
+    private static Command passing(Path folder, String[] arguments, String... more) {
+        var command = Command.run(Stream.of(arguments, more, new String[] {"--warm-up=0", JVM, "--data=" + folder})
+                .flatMap(Stream::of)
+                .toArray(String[]::new));
         assertThat(command.exitCode()).as(command.err()).isZero();
-        assertThat(command.out().lines().map(Json::parse))
-                .filteredOn(line -> line.path("contender").asText().endsWith("100 ms each way") && line.has("median"))
-                .singleElement()
-                .satisfies(line -> {
-                    assertThat(line.at("/median/p50Millis").asDouble()).isGreaterThanOrEqualTo(200);
-                    assertThat(line.at("/median/roundTrips").asDouble()).isGreaterThanOrEqualTo(1);
-                });
+        return command;
     }
 
     @Test

@@ -23,7 +23,9 @@ record PeerProgram(Path project) {
         var stamp = target.resolve("built");
         var pom = project.resolve("pom.xml");
         long built = stamp.toFile().lastModified();
-        if (Stream.concat(Stream.of(pom), Folders.tree(project.resolve("src")).stream())
+        var sources = Stream.of(project.resolve("src"), project.resolveSibling("shared"))
+                .flatMap(folder -> Folders.tree(folder).stream());
+        if (Stream.concat(Stream.of(pom), sources)
                 .anyMatch(file -> file.toFile().lastModified() > built)) {
             progress.accept("building " + project);
             Folders.delete(target.resolve("lib"));

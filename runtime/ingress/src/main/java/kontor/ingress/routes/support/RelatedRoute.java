@@ -96,8 +96,7 @@ public record RelatedRoute(ApiContext context, @Nullable Foresight foresight) {
                 : call.query().limit();
         var related = RelatedRows.of(context, call, noun, call.variable("id"), limit);
         var sends = new SendSteps(context.store());
-        related.readEncryptedMails(sends);
-        related.noteOtherHolders();
+        related.completeForPage(sends);
         var seesRuns = RequiredAccess.SEE_SOME_BUSINESS.isMetBy(call.rights(), "");
         var runs = new RelatedRuns(context, call, related);
         var records = seesRuns ? runs.read() : List.<RunRecord>of();

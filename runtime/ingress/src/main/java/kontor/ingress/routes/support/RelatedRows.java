@@ -102,8 +102,14 @@ public final class RelatedRows {
         readOutcomes();
     }
 
-    /** Invoices and mails know only an address, not who had it. Call this when all rows are read. */
-    void noteOtherHolders() {
+    /** Adds what a page shows and a forecast does not need: the mails without an index, and the notes on all rows. */
+    void completeForPage(SendSteps sends) {
+        readEncryptedMails(sends);
+        noteOtherHolders();
+    }
+
+    /** Invoices and mails know only an address, not who had it. */
+    private void noteOtherHolders() {
         if (!addresses.isEmpty() && call.rights().seesRows("Invoice")) {
             notes.add(
                     "An invoice or a payment whose account spells the address with other capital letters is not listed.");
@@ -238,7 +244,7 @@ public final class RelatedRows {
     }
 
     /** Adds the mails if their recipients have no index. They are found through all other rows. */
-    void readEncryptedMails(SendSteps sends) {
+    private void readEncryptedMails(SendSteps sends) {
         if (encryptedMails instanceof Lookup lookup) {
             keep(lookup.rows().noun(), MAILS.field, addresses, new EncryptedMails(lookup, this, sends).read(), false);
         }

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import javax.sql.DataSource;
+import kontor.peer.Partner;
 
 /** An order as a workflow, whose id is the order's. A write is a transactional step of one statement, and a call a plain step. */
 public final class OrderWorkflow implements Orders {

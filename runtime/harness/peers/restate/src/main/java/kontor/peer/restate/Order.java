@@ -8,6 +8,7 @@ import dev.restate.sdk.common.TerminalException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import kontor.peer.Partner;
 
 /**
  * An order and its saga. It is an object and not a workflow, because its state must outlast a workflow's retention, and the partner

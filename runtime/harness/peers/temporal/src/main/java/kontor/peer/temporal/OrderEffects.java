@@ -7,6 +7,7 @@ import io.temporal.failure.ApplicationFailure;
 import java.sql.SQLException;
 import java.util.Map;
 import javax.sql.DataSource;
+import kontor.peer.Partner;
 
 /** Keeps products and orders in PostgreSQL, with one statement for each write. The order's row makes a repeated write do nothing. */
 final class OrderEffects implements OrderActivities {

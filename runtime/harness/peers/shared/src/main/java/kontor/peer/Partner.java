@@ -1,4 +1,4 @@
-package kontor.peer.restate;
+package kontor.peer;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +11,7 @@ import okhttp3.Request;
 import okhttp3.RequestBody;
 
 /** Calls the harness's partner with the HTTP client that Kontor has, and keeps every connection open. */
-final class Partner {
+public final class Partner {
     private static final int REFUSED = 422;
     private static final MediaType JSON = MediaType.get("application/json");
     private static final OkHttpClient HTTP = new OkHttpClient.Builder()
@@ -22,7 +22,7 @@ final class Partner {
     private Partner() {}
 
     /** Returns false if the partner refuses. It confirms a charge with the reference. */
-    static boolean call(String partner, String action, String order, String reference) {
+    public static boolean call(String partner, String action, String order, String reference) {
         var request = new Request.Builder()
                 .url(partner + "/" + action + "/" + order)
                 .header("Idempotency-Key", order + "-" + action)
