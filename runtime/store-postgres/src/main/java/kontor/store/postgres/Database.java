@@ -135,29 +135,22 @@ final class Database implements AutoCloseable {
 
     /** Runs reads that see one state of the database. */
     <T extends @Nullable Object> T snapshot(Work<T> work) {
-        return read(session -> within(session, READING, _ -> {
-            var result = work.with(session);
-            session.update("COMMIT");
+        return read(session -> within(session.openedBy(READING), reading -> {
+            var result = work.with(reading);
+            reading.update("COMMIT");
             return result;
         }));
     }
 
     /** Like {@link #snapshot(Work)}, and tells by how much the result of a query has grown meanwhile, without a further round trip. */
     <T> T snapshot(Work<T> work, String counter, LongConsumer growth) {
-        return read(session -> {
-            try {
-                long before = session.query(READING + ";" + counter, row -> row.getLong(1))
-                        .getFirst();
-                var result = work.with(session);
-                growth.accept(session.query(counter + "; COMMIT", row -> row.getLong(1))
-                                .getFirst()
-                        - before);
-                return result;
-            } catch (SQLException | RuntimeException | Error e) {
-                rollBack(session.connection(), e);
-                throw e;
-            }
-        });
+        return read(session -> within(session.openedBy(READING), reading -> {
+            long before = reading.query(counter, row -> row.getLong(1)).getFirst();
+            var result = work.with(reading);
+            growth.accept(
+                    reading.query(counter + "; COMMIT", row -> row.getLong(1)).getFirst() - before);
+            return result;
+        }));
     }
 
     /** Runs work in one transaction, which is durable when this returns. After KON-3800 or KON-3806 it may have been committed or not. */
@@ -182,7 +175,8 @@ final class Database implements AutoCloseable {
     }
 
     static <T extends @Nullable Object> T transaction(Session session, Work<T> work) throws SQLException {
-        return within(session, WRITING, _ -> {
+        return within(session, _ -> {
+            session.update(WRITING);
             var result = work.with(session);
             var _ = session.marks().commit(session, Sql.of(), _ -> true);
             return result;
@@ -205,10 +199,8 @@ final class Database implements AutoCloseable {
         atomically(session, statements, _ -> true);
     }
 
-    private static <T extends @Nullable Object> T within(Session session, String begin, Work<T> work)
-            throws SQLException {
+    private static <T extends @Nullable Object> T within(Session session, Work<T> work) throws SQLException {
         try {
-            session.update(begin);
             return work.with(session);
         } catch (SQLException | RuntimeException | Error e) {
             rollBack(session.connection(), e);

@@ -48,11 +48,13 @@ final class Embeddings {
             return new Put(table, id, version, bytes.array());
         }
 
-        // The lock makes a delete of the entity either come first, or see the vector.
+        // The lock makes a delete of the entity either come first, or see the vector. Only the primary key has this
+        // order.
         private Sql statement(String waiting) {
             return new Sql(
                     "INSERT INTO {schema}.vector AS v SELECT ?, id, ?, ? FROM " + table.relation()
-                            + " WHERE id = ? AND _deleted = 0 FOR SHARE" + waiting + " ON CONFLICT (noun, id) DO UPDATE"
+                            + " WHERE id = ANY(ARRAY[?::text]) AND _deleted = 0 ORDER BY id FOR SHARE" + waiting
+                            + " ON CONFLICT (noun, id) DO UPDATE"
                             + " SET version = excluded.version, vector = excluded.vector WHERE excluded.version >= v.version",
                     List.of(table.number(), version, bytes, id));
         }
@@ -62,6 +64,7 @@ final class Embeddings {
     static List<Put> put(Session session, List<Put> vectors) throws SQLException {
         var skipped = Database.transaction(session, _ -> {
             Writers.giveWayIfFrozen(session);
+            session.followOrders();
             var rest = new ArrayList<Put>();
             for (var one : vectors) {
                 if (session.update(one.statement(" SKIP LOCKED")) == 0) {

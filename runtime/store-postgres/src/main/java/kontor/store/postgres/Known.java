@@ -29,7 +29,7 @@ final class Known {
 
     final Lookup<String, Boolean> runExists;
     final Lookup<String, RunRecord> runs;
-    final Lookup<RunReads.Step, StepRecord> steps;
+    final Lookup<RunReads.Step, StepRecord> steps = new Lookup<>(this::stepsWithRuns);
     final Lookup<SlotKey, Slot> slots;
     /** The runs that were assumed to exist. */
     final Set<String> assumedRuns = new HashSet<>();
@@ -44,7 +44,6 @@ final class Known {
         messages = new Lookup<>(keys -> MessageReads.pending(session, keys));
         runExists = new Lookup<>(ids -> RunReads.existing(session, ids));
         runs = new Lookup<>(ids -> RunReads.byId(session, ids));
-        steps = new Lookup<>(keys -> RunReads.steps(session, keys));
         slots = new Lookup<>(keys -> SlotKey.read(session, keys));
     }
 
@@ -114,6 +113,16 @@ final class Known {
             lookup.want(key);
         }
         return trusted && lookup.assume(key, assumed);
+    }
+
+    // The answer to a step also moves its run, so one round trip reads both.
+    private Map<RunReads.Step, StepRecord> stepsWithRuns(Set<RunReads.Step> keys) throws SQLException {
+        var found = new HashMap<RunReads.Step, StepRecord>();
+        RunReads.steps(session, keys).forEach((key, one) -> {
+            found.put(key, one.step());
+            var _ = runs.assume(key.run(), one.run());
+        });
+        return found;
     }
 
     private Map<Entity, Long> versions(Set<Entity> entities) throws SQLException {

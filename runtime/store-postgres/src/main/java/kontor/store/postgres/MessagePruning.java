@@ -94,11 +94,13 @@ final class MessagePruning implements OldMessages<Long> {
     // run.
     private long delete(Session session, List<Long> candidates) throws SQLException {
         Writers.giveWayIfFrozen(session);
+        // Other indexes hold the position too, and look as cheap as the primary key while the table is believed empty.
+        session.followOrders();
         var messages = session.byKey(
                 Sql.of(
                         "SELECT position, runs FROM {schema}.message WHERE position",
                         anyOf(candidates),
-                        " FOR UPDATE SKIP LOCKED"),
+                        " ORDER BY position FOR UPDATE SKIP LOCKED"),
                 row -> Map.entry(row.getLong(1), MessageReads.runIds(row, 2)));
         var ends = session.byKey(
                 Sql.of(
@@ -111,9 +113,9 @@ final class MessagePruning implements OldMessages<Long> {
                         || !Pruning.allows(false, runs.stream().map(ends::get).toList(), plan.before()));
         var runs = Session.anyOf(runsOf(messages));
         session.update(Sql.of(
-                "DELETE FROM {schema}.message WHERE position",
+                "DELETE FROM {schema}.message WHERE ctid = ANY(ARRAY(SELECT ctid FROM {schema}.message WHERE position",
                 anyOf(messages.keySet()),
-                "; DELETE FROM {schema}.step WHERE run",
+                " ORDER BY position)); DELETE FROM {schema}.step WHERE run",
                 runs,
                 "; DELETE FROM {schema}.run WHERE id",
                 runs));

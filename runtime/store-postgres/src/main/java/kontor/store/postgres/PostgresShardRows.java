@@ -42,7 +42,8 @@ record PostgresShardRows(Reads reads, Epochs epochs) implements ShardRows {
             var slots = slots(session, shard, horizon);
             var due = session.indexed(
                     new Sql(
-                            RunReads.LINKED + "shard = ? AND due <= ? ORDER BY position + 0",
+                            "SELECT " + RunReads.RUN
+                                    + " FROM {schema}.run WHERE shard = ? AND due <= ? ORDER BY position + 0",
                             List.of(shard, Times.of(horizon))),
                     row -> ListedRun.of(PackedBodies.run(row, 1)));
             var ticked = slots.stream()
@@ -106,10 +107,7 @@ record PostgresShardRows(Reads reads, Epochs epochs) implements ShardRows {
 
     @Override
     public CompletionStage<Optional<ActiveRun>> run(String id, int lastStep) {
-        return reads.snapshot(session -> {
-            var found = session.indexed(Sql.of(RunReads.LINKED + "id = ", Sql.value(id)), RunReads::linked);
-            return RunReads.active(session, found, lastStep).stream().findFirst();
-        });
+        return reads.plain(session -> RunReads.active(session, id, lastStep));
     }
 
     @Override

@@ -2,6 +2,7 @@ package kontor.store.postgres;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -46,9 +47,16 @@ final class Reads {
         return timed(() -> database.read(work));
     }
 
-    /** See {@link Database#snapshot}. */
+    /** See {@link Database#snapshot}. The result does not wait for the end of the transaction, which has written nothing. */
     <T> CompletionStage<T> snapshot(Database.Work<T> work) {
-        return Database.async(() -> timed(() -> database.snapshot(work)));
+        var read = new CompletableFuture<T>();
+        var ended = Database.async(() -> timed(() -> database.snapshot(session -> {
+            var result = work.with(session);
+            // What follows may block, which it must not do with this connection.
+            Thread.startVirtualThread(() -> read.complete(result));
+            return result;
+        })));
+        return ended.applyToEither(read, result -> result);
     }
 
     /** Runs a query of a noun's rows on a snapshot, and measures it. */

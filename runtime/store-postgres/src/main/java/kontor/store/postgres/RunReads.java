@@ -6,39 +6,40 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kontor.kernel.backend.ListRows;
 import kontor.kernel.backend.Sink;
+import kontor.kernel.message.Message;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
-import kontor.store.postgres.MessageReads.Identity;
 import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
 
 /** Reads runs and their steps. */
 final class RunReads {
     static final String RUN = PackedBodies.EITHER + ", result";
-    /** The columns of {@link #linked}. */
-    static final String LINKED = "SELECT " + RUN + ", source, message, steps FROM {schema}.run WHERE ";
+    /** A row with the run, its message and the steps in its own row, and then one for each row of its steps. */
+    private static final String ACTIVE = "SELECT " + RUN + ", steps, (SELECT " + PackedBodies.EITHER
+            + " FROM {schema}.message m WHERE m.id = r.message AND m.source = r.source) FROM {schema}.run r WHERE id = ?"
+            + " UNION ALL SELECT NULL, NULL, " + PackedBodies.EITHER
+            + ", NULL FROM {schema}.step WHERE run = ? AND step <= ?";
 
     record Step(String run, int index) {}
 
-    /** A run with the identity of the message that it was started for, and the steps in its own row. */
-    record Linked(RunRecord run, Identity message, List<StepRecord> steps) {}
+    /** A step, and the run that it belongs to. */
+    record StepOfRun(StepRecord step, RunRecord run) {}
+
+    private record Owner(RunRecord run, Message message) {}
+
+    /** Steps from a row of their own, or from that of their owner. */
+    private record Part(@Nullable Owner owner, List<StepRecord> steps) {}
 
     private RunReads() {}
-
-    static Linked linked(ResultSet row) throws SQLException {
-        return new Linked(
-                PackedBodies.run(row, 1),
-                new Identity(Session.text(row, 3), Session.text(row, 4)),
-                PackedBodies.steps(row, 5));
-    }
 
     static Map<String, RunRecord> byId(Session session, Collection<String> ids) throws SQLException {
         return ids.isEmpty()
@@ -60,50 +61,41 @@ final class RunReads {
                         row -> Map.entry(Session.text(row, 1), RunState.valueOf(row.getString(2))));
     }
 
-    static Map<Step, StepRecord> steps(Session session, Set<Step> steps) throws SQLException {
+    static Map<Step, StepOfRun> steps(Session session, Set<Step> steps) throws SQLException {
         var keys = new Unnest("run text, step int");
         steps.forEach(step -> keys.add(step.run(), step.index()));
         return session.byKey(
                 Sql.of(
-                        "SELECT u.run, u.step, " + PackedBodies.EITHER + " FROM ",
+                        "SELECT u.run, u.step, s.*, r.* FROM ",
                         keys.sql(),
-                        ", LATERAL (SELECT packed, body FROM {schema}.step WHERE run = u.run AND step = u.step LIMIT 1) s"),
+                        ", LATERAL (SELECT " + PackedBodies.EITHER
+                                + " FROM {schema}.step WHERE run = u.run AND step = u.step LIMIT 1) s",
+                        ", LATERAL (SELECT " + RUN + " FROM {schema}.run WHERE id = u.run LIMIT 1) r"),
                 row -> Map.entry(
                         new Step(Session.text(row, 1), row.getInt(2)),
-                        PackedBodies.steps(row, 3).getFirst()));
+                        new StepOfRun(PackedBodies.steps(row, 3).getFirst(), PackedBodies.run(row, 4))));
     }
 
-    /** Adds their messages to runs, and their steps up to an index. It needs a snapshot. */
-    static List<ActiveRun> active(Session session, List<Linked> runs, int lastStep) throws SQLException {
-        if (runs.isEmpty()) {
-            return List.of();
-        }
-        var messages = MessageReads.byIdentity(
-                session, runs.stream().map(Linked::message).collect(Collectors.toSet()));
-        var rows = session.indexed(
-                Sql.of(
-                        "SELECT run, " + PackedBodies.EITHER + " FROM {schema}.step WHERE step <= ",
-                        Sql.value(lastStep),
-                        " AND run",
-                        Session.anyOf(runs.stream().map(one -> one.run().id()).toList())),
-                row -> Map.entry(
-                        Session.text(row, 1), PackedBodies.steps(row, 2).getFirst()));
-        var later = rows.stream()
-                .collect(Collectors.groupingBy(
-                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
-        return runs.stream()
-                .map(one -> new ActiveRun(
-                        one.run(),
-                        Objects.requireNonNull(messages.get(one.message())).message(),
-                        merged(one.steps(), later.getOrDefault(one.run().id(), List.of()), lastStep)))
-                .toList();
-    }
-
-    // A retry writes rows, which replace the steps in the run's own row.
-    private static List<StepRecord> merged(List<StepRecord> own, List<StepRecord> rows, int lastStep) {
+    /** Reads a run with its message, and its steps up to an index. As one statement, it sees one state of the database. */
+    static Optional<ActiveRun> active(Session session, String id, int lastStep) throws SQLException {
+        var parts = session.indexed(new Sql(ACTIVE, List.of(id, id, lastStep)), RunReads::part);
+        // A retry writes rows, which replace the steps in the run's own row.
         var steps = new TreeMap<Integer, StepRecord>();
-        Stream.concat(own.stream(), rows.stream()).forEach(step -> steps.put(step.index(), step));
-        return List.copyOf(steps.headMap(lastStep, true).values());
+        parts.forEach(part -> part.steps()
+                .forEach(step -> steps.merge(step.index(), step, (known, _) -> part.owner() == null ? step : known)));
+        return parts.stream()
+                .map(Part::owner)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(owner -> new ActiveRun(
+                        owner.run(),
+                        owner.message(),
+                        List.copyOf(steps.headMap(lastStep, true).values())));
+    }
+
+    private static Part part(ResultSet row) throws SQLException {
+        var owner = row.getBytes(1) == null ? null : new Owner(PackedBodies.run(row, 1), PackedBodies.message(row, 4));
+        return new Part(owner, PackedBodies.steps(row, 3));
     }
 
     // The state is a literal, so that the partial index is known to apply.

@@ -12,14 +12,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A connection for one piece of work. In a statement, {@code {schema}} stands for the store's schema: nothing relies on a search path,
  * or on any other state of a session. A {@code String} parameter is {@linkplain Texts escaped}, and {@link #text} reads it back.
+ *
+ * @param opening what is sent in front of the next statement
  */
-record Session(Connection connection, String quotedSchema, CommitMarks marks) {
+record Session(Connection connection, String quotedSchema, CommitMarks marks, AtomicReference<String> opening) {
     // JIT would take the cost that disables a kind of scan for a reason to compile.
     private static final String INDEXED =
             "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true);";
@@ -41,6 +44,15 @@ record Session(Connection connection, String quotedSchema, CommitMarks marks) {
     /** Creates a session whose transactions leave no marks. */
     Session(Connection connection, String quotedSchema) {
         this(connection, quotedSchema, new CommitMarks());
+    }
+
+    Session(Connection connection, String quotedSchema, CommitMarks marks) {
+        this(connection, quotedSchema, marks, new AtomicReference<>(""));
+    }
+
+    /** Returns a session whose first round trip begins with statements that have neither parameters nor results. */
+    Session openedBy(String statements) {
+        return new Session(connection, quotedSchema, marks, new AtomicReference<>(statements + ";"));
     }
 
     /** Returns the text in a column that is not NULL. */
@@ -93,9 +105,13 @@ record Session(Connection connection, String quotedSchema, CommitMarks marks) {
                 .toArray();
     }
 
-    /** Runs a query that must use an index, even if its plan is made while the table is small and kept while it grows. */
+    /**
+     * Runs a query that must use an index, even if its plan is made while the table is small and kept while it grows. It may compare a
+     * {@code String} only with text: for a parameter without a type, the driver would end the round trip before the query, and with it
+     * the transaction that has the settings.
+     */
     <T> List<T> indexed(Sql sql, Reader<T> reader) throws SQLException {
-        return query(Sql.of(INDEXED, sql), reader);
+        return query(INDEXED + sql.text(), reader, sql.values().toArray());
     }
 
     /** Like {@link #indexed}, for rows that have a key. */
@@ -107,6 +123,11 @@ record Session(Connection connection, String quotedSchema, CommitMarks marks) {
     <K, V> Map<K, V> byId(String selectFrom, Collection<String> ids, Reader<Map.Entry<K, V>> reader)
             throws SQLException {
         return asMap(query(Sql.of(UNSORTED, selectFrom, " WHERE id", anyOf(ids), " ORDER BY id"), reader));
+    }
+
+    /** Makes the rest of a transaction use, for a query with an order, an index that has this order. */
+    void followOrders() throws SQLException {
+        update(UNSORTED);
     }
 
     private static <K, V> Map<K, V> asMap(List<Map.Entry<K, V>> entries) {
@@ -153,7 +174,7 @@ record Session(Connection connection, String quotedSchema, CommitMarks marks) {
     }
 
     PreparedStatement prepare(String sql, @Nullable Object... values) throws SQLException {
-        var statement = connection.prepareStatement(sql.replace("{schema}", quotedSchema));
+        var statement = connection.prepareStatement(opening.getAndSet("") + sql.replace("{schema}", quotedSchema));
         for (int i = 0; i < values.length; i++) {
             switch (values[i]) {
                 case null -> statement.setNull(i + 1, Types.OTHER);

@@ -20,6 +20,7 @@ import kontor.kernel.port.Store.Claim;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
+import kontor.store.sql.Sql;
 import kontor.testkit.contract.StoreFixtures;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -126,7 +127,7 @@ final class CommitPlansTest {
 
     private void meter() {
         Schemas.query(settings, METER);
-        for (var table : List.of("shard", "claim")) {
+        for (var table : List.of("shard", "claim", "vector", "message")) {
             Schemas.query(settings, """
                     CREATE TRIGGER begin_count BEFORE INSERT OR UPDATE OR DELETE ON {schema}.%1$s
                       EXECUTE FUNCTION {schema}.begin_count();
@@ -173,6 +174,7 @@ final class CommitPlansTest {
         write(store, written(StoreFixtures.stored(THING, id, last.after(), purge, 9)));
         await(store.claim(new Claim("Thing", "name", "a", id, 0)));
         await(store.release(new Claim("Thing", "name", "a", id, 1)));
+        assertThat(await(store.prune(at(1_000)))).isPositive();
     }
 
     @Test
@@ -189,6 +191,18 @@ final class CommitPlansTest {
             LockSupport.parkNanos(20_000_000);
         }
         assertThat(Schemas.query(settings, used)).containsExactly("id1");
+    }
+
+    // The driver prepares a statement after some uses, and may then send it in another way.
+    @Test
+    void aLookupKeepsItsSettingsOnceItIsPrepared() {
+        var sql = Sql.of("SELECT current_setting('enable_seqscan') WHERE 'key' = ", Sql.value("key"));
+        try (var database = new Database(settings, "reads", 1)) {
+            for (int use = 0; use < 10; use++) {
+                List<String> seen = database.read(session -> session.indexed(sql, row -> row.getString(1)));
+                assertThat(seen).containsExactly("off");
+            }
+        }
     }
 
     @ParameterizedTest
