@@ -5,6 +5,7 @@ import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.math.BigDecimal;
 import java.util.Map;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
@@ -13,7 +14,9 @@ import kontor.sdk.builtin.Email.Mail;
 import kontor.sdk.builtin.StripeCustomer;
 import kontor.sdk.words.RuleSet;
 import kontor.testkit.words.$;
+import kontor.testkit.words.Guest;
 import kontor.testkit.words.Tally;
+import kontor.testkit.words.Trip;
 import org.junit.jupiter.api.Test;
 
 /** Amounts, partial records, mails in one call, and the rules that a library brings. */
@@ -59,6 +62,16 @@ class ShortFormsTest {
         assertThat(ada.id()).isEqualTo("ada");
         assertThat(ada.customer()).isEqualTo("cus_1");
         assertThat(ada.paymentMethod()).isNull();
+    }
+
+    @Test
+    void aPartialRecordTakesAPlainNumberForAFieldOfAnyNumericType() {
+        assertThat($.Guest.of("g", $.Guest.name.to("Ada"), $.Guest.nights.to(2)))
+                .isEqualTo(new Guest("g", "Ada", 2));
+        assertThat($.Trip.of("t", $.Trip.guest.to("g"), $.Trip.price.to(10)))
+                .isEqualTo(new Trip("t", "g", BigDecimal.TEN));
+        assertThatThrownBy(() -> $.Guest.of("g", $.Guest.nights.to(1L << 31)))
+                .hasMessageContaining("2147483648 for 'nights'");
     }
 
     @Test
