@@ -16,13 +16,14 @@ public final class Logs {
 
     private Logs() {}
 
-    /** Switches the log to this format, and hides a misleading warning. */
+    /** Switches the log to this format, and hides the lines of Pekko that would mislead. */
     public static void use(LogForm form) {
         // A program that embeds a node may use another logging backend.
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
                 && context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(APPENDER)
                         instanceof ConsoleAppender<ILoggingEvent> lines) {
             lines.addFilter(new HandoffWarningFilter());
+            lines.addFilter(new FailedBindFilter());
             if (form == LogForm.JSON) {
                 encode(lines, context);
             }

@@ -190,11 +190,15 @@ public final class Joining implements AutoCloseable {
             throw new KontorException(
                     Code.CLUSTER_PORT_TAKEN,
                     "the node cannot listen for other nodes at " + where + ": "
-                            + (e.getCause() == null ? e : e.getCause()).getMessage()
+                            + reason(e)
                             + "; stop what listens there, or set KONTOR_CLUSTER_PORT, or KONTOR_CLUSTER_BIND to an address of"
                             + " this machine",
                     e);
         }
+    }
+
+    private static String reason(Throwable failure) {
+        return failure.getCause() == null ? String.valueOf(failure.getMessage()) : reason(failure.getCause());
     }
 
     /** Hands any shards over, leaves the cluster and stops the actors. */

@@ -299,6 +299,7 @@ class ClusterTest {
                     .isEqualTo("KON-1205");
             cluster.start(port, port);
             assertThatThrownBy(() -> cluster.start(port, port))
+                    .hasMessageNotContaining("BindException")
                     .extracting(e -> ((KontorException) e).code())
                     .isEqualTo("KON-1207");
             assertThatThrownBy(() ->
