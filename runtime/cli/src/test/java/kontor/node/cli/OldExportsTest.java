@@ -118,6 +118,25 @@ class OldExportsTest {
     }
 
     @Test
+    void aNoteNamesTheColumnsWhoseRenameHasChangedTheGeneratedIds() throws IOException {
+        var file = "email,percent,plan,home.zip\ng@x.de,1,paid,1\n";
+
+        assertThat(imported("Client", file, "--generate-ids", "--dry-run")
+                        .get("notes")
+                        .findValuesAsText("text"))
+                .singleElement()
+                .asString()
+                .contains("email, plan, home.zip", "is created again")
+                .doesNotContain("percent");
+        assertThat(imported("Client", "percent\n1\n", "--generate-ids", "--dry-run")
+                        .get("notes")
+                        .toString())
+                .doesNotContain("rename");
+        assertThat(imported("Client", "id,email\nb,g@x.de\n", "--dry-run").get("notes"))
+                .isEmpty();
+    }
+
+    @Test
     void theRouteTakesFormerNamesForAnExistingRowButNotTwoValuesForOneField() {
         assertThat(send(
                         node,

@@ -133,8 +133,27 @@ public final class ImportFile {
         var opened = new ImportFile(file, table, columns.of(table.header()), fields, options);
         // The columns of JSON are only the members that happen to occur.
         idle.forEach(text -> opened.notes.add(new Note(Note.Kind.COLUMNS, null, text)));
+        if (options.generateIds()) {
+            opened.noteRenames(fields);
+        }
         opened.survey(questions);
         return opened;
+    }
+
+    private void noteRenames(NounFields fields) {
+        var renamed = columns.taken().stream()
+                .filter(column -> fields.isRenamed(column.field()))
+                .map(ImportColumn::name)
+                .toList();
+        if (!renamed.isEmpty()) {
+            notes.add(
+                    new Note(
+                            Note.Kind.COLUMNS,
+                            null,
+                            "generated ids depend on the names of fields and enum constants, and there was a rename in "
+                                    + SimpleParser.listed(renamed, Cells::brief)
+                                    + "; a row that was imported before it may get another id, and is created again in that case"));
+        }
     }
 
     private static Table textTable(

@@ -139,6 +139,21 @@ public final class NounFields {
         return former;
     }
 
+    /** Returns whether a field, a record around it, a component of it or one of their enum constants has had another name. */
+    boolean isRenamed(Field field) {
+        return all.stream()
+                .filter(one -> one.equals(field) || one.name().startsWith(field.name() + "."))
+                .anyMatch(one -> former.containsValue(one) || hasAliases(one.shape()));
+    }
+
+    private static boolean hasAliases(Shape shape) {
+        return switch (shape) {
+            case Shape.ListOf(var element) -> hasAliases(element);
+            case Shape.Choice choice -> !choice.aliases().isEmpty();
+            default -> false;
+        };
+    }
+
     String noun() {
         return noun;
     }
