@@ -49,6 +49,8 @@ class OldExportsTest {
                 final Migration points = Migration.fill($.Client.points, client -> 100 / client.percent());
             }""");
 
+    private static final String WITHOUT_IDS = "E-Mail,percent,plan,place.town\nw@x.de,1,Paid,Ulm\nx@x.de,1,free,\n";
+
     private static TestNode node;
     private static CommandRunner line;
 
@@ -66,6 +68,12 @@ class OldExportsTest {
                     e,e@x.de,1,Ulm,1
                     """);
             new CommandRunner(first.url()).call("import", "Customer", file.toString());
+            new CommandRunner(first.url())
+                    .call(
+                            "import",
+                            "Customer",
+                            Files.writeString(file, WITHOUT_IDS).toString(),
+                            "--generate-ids");
             send(first, "DELETE", "/db/Customer/d", "");
             send(first, "DELETE", "/db/Customer/e", "");
         }
@@ -115,6 +123,14 @@ class OldExportsTest {
                         .get("unchanged")
                         .asInt())
                 .isEqualTo(1);
+    }
+
+    @Test
+    void aFileKeepsItsGeneratedIdsAcrossRenames() throws IOException {
+        assertThat(imported("Client", WITHOUT_IDS, "--generate-ids")
+                        .get("unchanged")
+                        .asInt())
+                .isEqualTo(2);
     }
 
     @Test

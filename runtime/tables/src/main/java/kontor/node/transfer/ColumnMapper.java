@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kontor.kernel.Names;
@@ -87,7 +88,7 @@ final class ColumnMapper {
             }
             var field = options.skips(name) || name.equals(RefusedRows.REASON) ? null : field(name);
             if (field != null) {
-                taken.add(ImportColumn.of(i, name, field, options));
+                taken.add(ImportColumn.of(i, name, field, writtenPath(name, field), options));
             } else {
                 left.add(name);
                 if (!isKnown(name) && !options.skipUnknown()) {
@@ -107,6 +108,16 @@ final class ColumnMapper {
                 .forEach(one -> left.add(one.name()));
         taken.removeIf(one -> one.field().name().equals("id") && one.index() != id);
         return new Mapping(taken, left, ImportColumn.of(id, header.get(id), ID, options));
+    }
+
+    private List<String> writtenPath(String column, Field field) {
+        var given = Objects.requireNonNullElse(options.fieldOf(column), column);
+        return fields.former().entrySet().stream()
+                .filter(former -> former.getValue().equals(field) && FuzzyNames.match(former.getKey(), given))
+                .filter(_ -> !FuzzyNames.match(field.name(), given))
+                .findFirst()
+                .map(former -> List.of(former.getKey().split("\\.", -1)))
+                .orElse(field.path());
     }
 
     /** Renames the columns that an option names by their position, which tells two of one name apart. */

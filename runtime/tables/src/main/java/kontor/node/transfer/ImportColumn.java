@@ -27,12 +27,14 @@ final class ImportColumn {
     private final int index;
     private final String name;
     private final Field field;
+    private final List<String> writtenPath;
     private final CellParser parser;
     private final LostDigits lostDigits;
     private @Nullable Sighting marked;
     private @Nullable Sighting wholeAmount;
 
-    private ImportColumn(int index, String name, Field field, CellParser parser) {
+    private ImportColumn(int index, String name, Field field, List<String> writtenPath, CellParser parser) {
+        this.writtenPath = writtenPath;
         this.index = index;
         this.name = name;
         this.field = field;
@@ -41,7 +43,28 @@ final class ImportColumn {
     }
 
     static ImportColumn of(int index, String name, Field field, ImportOptions options) {
-        return new ImportColumn(index, name, field, parser(name, field.shape(), options));
+        return of(index, name, field, field.path(), options);
+    }
+
+    static ImportColumn of(int index, String name, Field field, List<String> writtenPath, ImportOptions options) {
+        return new ImportColumn(index, name, field, writtenPath, parser(name, field.shape(), options));
+    }
+
+    /** Returns the path of its field in the present or former names by which the column was matched. */
+    List<String> writtenPath() {
+        return writtenPath;
+    }
+
+    /** Returns the value of a cell, or the former name of an enum constant if the cell has that. */
+    JsonNode asWritten(JsonNode value, JsonNode cell) {
+        if (!(field.shape() instanceof Shape.Choice choice) || FuzzyNames.match(value.asText(), cell.asText())) {
+            return value;
+        }
+        return choice.aliases().keySet().stream()
+                .filter(former -> FuzzyNames.match(former, cell.asText()))
+                .findFirst()
+                .map(Json::of)
+                .orElse(value);
     }
 
     /** Returns the column's index in a row. */

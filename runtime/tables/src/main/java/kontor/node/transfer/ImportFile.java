@@ -146,13 +146,12 @@ public final class ImportFile {
                 .map(ImportColumn::name)
                 .toList();
         if (!renamed.isEmpty()) {
-            notes.add(
-                    new Note(
-                            Note.Kind.COLUMNS,
-                            null,
-                            "generated ids depend on the names of fields and enum constants, and there was a rename in "
-                                    + SimpleParser.listed(renamed, Cells::brief)
-                                    + "; a row that was imported before it may get another id, and is created again in that case"));
+            notes.add(new Note(
+                    Note.Kind.COLUMNS,
+                    null,
+                    "there was a rename in " + SimpleParser.listed(renamed, Cells::brief)
+                            + "; a row that was imported before it keeps its generated id only if the file or --map has the former names,"
+                            + " and none is inside a list or JSON. Otherwise it is created again"));
         }
     }
 
@@ -296,7 +295,7 @@ public final class ImportFile {
         if (generated != null) {
             var item = withFields(row, Json.object(), new LinkedHashSet<>());
             if (item.entity() != null) {
-                item.entity().put("id", generated.next(item.entity()));
+                item.entity().put("id", generated.next(asWritten(row)));
             }
             return item;
         }
@@ -318,10 +317,28 @@ public final class ImportFile {
         return withFields(row, entity, problems);
     }
 
+    /** Returns the values of a valid row under the file's own names, so that a rename does not change its generated id. */
+    private ObjectNode asWritten(Table.Row row) {
+        var written = Json.object();
+        for (var column : columns.taken()) {
+            var cell = row.cell(column.index());
+            read(
+                    row,
+                    column,
+                    new LinkedHashSet<>(),
+                    value -> put(written, column, column.writtenPath(), column.asWritten(value, cell)));
+        }
+        return written;
+    }
+
     private Item withFields(Table.Row row, ObjectNode entity, Set<String> problems) {
         for (var column : columns.taken()) {
             if (!column.field().name().equals("id")) {
-                read(row, column, problems, value -> put(entity, column, value));
+                read(
+                        row,
+                        column,
+                        problems,
+                        value -> put(entity, column, column.field().path(), value));
             }
         }
         var reason = problems.isEmpty() ? uniqueCells.whyRepeated(row) : String.join("; ", problems);
@@ -339,8 +356,7 @@ public final class ImportFile {
         }
     }
 
-    private static void put(ObjectNode entity, ImportColumn column, JsonNode value) {
-        var path = column.field().path();
+    private static void put(ObjectNode entity, ImportColumn column, List<String> path, JsonNode value) {
         var parent = entity;
         for (var name : path.subList(0, path.size() - 1)) {
             parent = parent.get(name) instanceof ObjectNode there ? there : parent.putObject(name);
