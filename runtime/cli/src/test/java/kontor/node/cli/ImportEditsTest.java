@@ -200,6 +200,10 @@ class ImportEditsTest {
 
             assertThat(current.call(command(file, "--keep-edits", "--dry-run")).out())
                     .contains("KON-1817", "purged or has expired: 1 ('g3')", "--hold-new");
+            assertThat(imported("id,status\ng1,active\n", "--overwrite-edits", "--hold-new", "--dry-run")
+                            .at("/refusals/0/reason")
+                            .asText())
+                    .contains("purged");
             var held = imported(file, "--keep-edits", "--hold-new");
 
             assertThat(List.of("created", "changed", "kept", "refused"))

@@ -17,6 +17,7 @@ import kontor.ingress.routes.FileRights;
 import kontor.kernel.Names;
 import kontor.kernel.access.Permission;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.HttpWrite;
@@ -201,7 +202,9 @@ final class RowImporter {
             if (edit != null && edit.kind() != Edit.Kind.CREATED && protectsEdits()) {
                 return RowOutcome.refused(row, undoing(edit), null, null).with(edit);
             }
-            boolean mayReturn = now.version() == 0 && source.newIds != NewIds.CERTAIN && !row.has(Names.VERSION);
+            boolean mayReturn = (now.version() == 0 || Tombstone.is(now))
+                    && source.newIds != NewIds.CERTAIN
+                    && !row.has(Names.VERSION);
             if (mayReturn && source.newIds == NewIds.HELD_BACK) {
                 return RowOutcome.refused(row, returning(), null, null);
             }
@@ -253,7 +256,7 @@ final class RowImporter {
     private KontorException returning() {
         return new KontorException(
                 Code.IMPORT_MAY_UNDO_PURGE,
-                "its id is unknown, and may be that of a " + noun.name() + " that was purged or has expired."
+                "its id may be that of a " + noun.name() + " that was purged or has expired."
                         + " If the row is new, import it without --hold-new (over HTTP, without ?holdNew=true)");
     }
 
