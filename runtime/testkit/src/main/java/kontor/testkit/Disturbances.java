@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.message.Ids;
+import kontor.kernel.message.Message;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.run.OwnCode;
@@ -36,7 +37,7 @@ import kontor.testkit.virtual.Witness;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Disturbs one play of a story: messages arrive early, steps are slow, calls fail once, and shards start late after an outage. Each disturbance is named by a sentence, and whether it
+ * Disturbs one play of a story: messages arrive early, steps are slow, calls fail once, and overdue work starts late. Each disturbance is named by a sentence, and whether it
  * happens depends only on the seed and that name. Leaving one out therefore changes no other.
  */
 final class Disturbances {
@@ -177,6 +178,12 @@ final class Disturbances {
         @Override
         public Provisions provisions() {
             return world.provisions();
+        }
+
+        @Override
+        public Duration readTime(Message overdue) {
+            var name = "the overdue message " + overdue.type() + " about " + overdue.subject() + " is sent late";
+            return happens(name, "overdue", 25) ? holdUp(name, clock.get()) : Duration.ZERO;
         }
 
         @Override

@@ -1,11 +1,15 @@
 package kontor.testkit;
 
+import static kontor.sdk.Do.about;
 import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.every;
 import static kontor.sdk.Do.hours;
+import static kontor.sdk.Do.in;
 import static kontor.sdk.Do.money;
+import static kontor.sdk.Do.next;
 import static kontor.sdk.Do.on;
+import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.sleep;
 import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -49,6 +53,14 @@ class OutageRehearsalTest {
     static final class Resetting implements Business {
         final Rule reset = every("0 0 * * *", () -> db.upsert($.Slot, "s", $.Slot.number.to(0L)))
                 .missed(Missed.ALL);
+    }
+
+    static final class Expecting implements Business {
+        final Rule doze = on($.Tally.dozed, hit -> {
+            send($.Tally.hit, hit, in(hours(1)));
+            long received = next($.Tally.hit, about("a"), hours(2)).isPresent() ? 1 : 0;
+            db.upsert($.Slot, "received", $.Slot.number.to(received));
+        });
     }
 
     private static List<Long> counts(Rehearsed world) {
@@ -99,6 +111,16 @@ class OutageRehearsalTest {
         assertThat(ends).containsExactly(List.of(0L));
 
         race().afterOutage(days(1)).inManyOrders(20).then(world -> ends.add(counts(world)));
+        assertThat(ends).containsExactlyInAnyOrder(List.of(0L), List.of(1L));
+    }
+
+    @Test
+    void anOverdueMessageRacesWithTheOverdueTimeoutOfItsWait() {
+        var ends = new HashSet<List<Long>>();
+        var story = rehearse(Expecting.class).when($.Tally.dozed, new Tally.Hit("a", "a", 1));
+
+        story.afterOutage(days(1)).inManyOrders(20).then(world -> ends.add(counts(world)));
+
         assertThat(ends).containsExactlyInAnyOrder(List.of(0L), List.of(1L));
     }
 

@@ -9,6 +9,7 @@ import kontor.kernel.run.Precedent;
 import kontor.kernel.run.Provisions;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.Ticket;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The outside world, behind all connectors. */
 @FunctionalInterface
@@ -39,6 +40,12 @@ public interface Outside {
     /** The same, for a precedent that may hold the attempt for some virtual time while other runs go on. */
     default Precedent precedent(Consumer<Duration> delay) {
         return precedent();
+    }
+
+    /** How long a delayed message that is overdue takes to be sent. A node reads it from the store, while other overdue work goes on. */
+    @ApiStatus.Internal
+    default Duration readTime(Message overdue) {
+        return Duration.ZERO;
     }
 
     /** Returns a new run, or the same with the id and the start of a run that has really happened. */

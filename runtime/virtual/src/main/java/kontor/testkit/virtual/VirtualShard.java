@@ -544,7 +544,10 @@ final class VirtualShard implements ShardDriver.Host {
     /** Sets a timer, unless it is beyond the horizon and will be read from the store later. */
     private void timer(Due due) {
         if (!due.at().isAfter(horizon)) {
-            clock.at(due.at(), () -> tell(new ShardCommand.Woken(due)));
+            var wait = due.message() instanceof Message message && due.at().isBefore(context.now())
+                    ? context.outside.readTime(message)
+                    : Duration.ZERO;
+            clock.at(wait.isZero() ? due.at() : context.now().plus(wait), () -> tell(new ShardCommand.Woken(due)));
         }
     }
 
