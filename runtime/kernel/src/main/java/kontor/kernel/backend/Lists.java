@@ -176,19 +176,27 @@ public final class Lists {
     private CompletionStage<List<LoggedMessage>> first(
             String type, Instant since, long after, Sought sought, Predicate<Message> matches, int limit) {
         var found = new ArrayList<LoggedMessage>();
-        return arrivals(port.subjects(), sought, new MessageScan(type, since, after, false, false), (_, logged) -> {
-                    if (found.size() < limit && matches.test(logged.message())) {
-                        found.add(logged);
-                    }
-                    return found.size() < limit;
-                })
-                .thenApply(_ -> found);
+        var scan = new MessageScan(type, since, after, false, false);
+        Sink<Long, LoggedMessage> sink = (_, logged) -> {
+            if (found.size() < limit && matches.test(logged.message())) {
+                found.add(logged);
+            }
+            return found.size() < limit;
+        };
+        return arrivals(port.subjects(), sought, scan, sink, found::clear).thenApply(_ -> found);
     }
 
     private <X extends Exception> CompletionStage<Void> arrivals(
-            @Nullable SubjectIndex<X> index, Sought sought, MessageScan scan, Sink<Long, LoggedMessage> sink) {
+            @Nullable SubjectIndex<X> index,
+            Sought sought,
+            MessageScan scan,
+            Sink<Long, LoggedMessage> sink,
+            Runnable reset) {
         if (index != null && !sought.values().isEmpty()) {
-            return index.search(false, rows -> new SubjectSearch<>(rows).arrivals(sought, scan, sink));
+            return index.search(false, rows -> {
+                reset.run();
+                new SubjectSearch<>(rows).arrivals(sought, scan, sink);
+            });
         }
         return sought.withStrays() ? port.messages(scan, sink) : CompletableFuture.allOf();
     }

@@ -11,6 +11,6 @@ public interface SubjectIndex<X extends Exception> {
         void in(SubjectRows<X> rows) throws X;
     }
 
-    /** Runs a search. A business waits for those that are not for a list. */
+    /** Runs a search. A business waits for those that are not for a list, and the backend may abandon these and begin them again. */
     CompletionStage<Void> search(boolean isForList, Search<X> search);
 }

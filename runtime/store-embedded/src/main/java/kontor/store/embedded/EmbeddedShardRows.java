@@ -31,7 +31,7 @@ record EmbeddedShardRows(ReaderPool readers, LogWriter writer) implements ShardR
 
     @Override
     public CompletionStage<Optional<ActiveRun>> run(String id, int lastStep) {
-        return readers.readById(id, db -> ShardQueries.run(db, id, lastStep));
+        return readers.readBriefly(id, db -> ShardQueries.run(db, id, lastStep));
     }
 
     @Override
@@ -41,7 +41,7 @@ record EmbeddedShardRows(ReaderPool readers, LogWriter writer) implements ShardR
 
     @Override
     public CompletionStage<Optional<Message>> delayed(int shard, Instant due, String id) {
-        return readers.readById(id, db -> ShardQueries.delayed(db, shard, id));
+        return readers.readBriefly(id, db -> ShardQueries.delayed(db, shard, id));
     }
 
     @Override
@@ -56,12 +56,12 @@ record EmbeddedShardRows(ReaderPool readers, LogWriter writer) implements ShardR
 
     @Override
     public CompletionStage<List<String>> waitForms(String type) {
-        return readers.readById(TableLag.WAITS, db -> WaitReads.forms(db, type));
+        return readers.readBriefly(TableLag.WAITS, db -> WaitReads.forms(db, type));
     }
 
     @Override
     public CompletionStage<List<Waiting>> waitsAt(String type, Set<WaitAddress> addresses) {
-        return readers.readById(TableLag.WAITS, db -> WaitReads.at(db, type, addresses));
+        return readers.readBriefly(TableLag.WAITS, db -> WaitReads.at(db, type, addresses));
     }
 
     @Override

@@ -187,6 +187,8 @@ final class PostponedStepsTest {
                 new ShardEvent.Accepted(message(run.id, "x", 1), List.of(run.record())),
                 new ShardEvent.Stepped(run.id, List.of(step)));
 
+        // A list demands a commit.
+        assertThat(await(store.runs(null, null, 1, null)).items()).hasSize(1);
         assertHasAllRuns(store);
         assertThat(store.trouble()).contains("bad sector");
     }

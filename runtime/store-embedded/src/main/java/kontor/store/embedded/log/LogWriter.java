@@ -19,6 +19,7 @@ import kontor.store.embedded.sqlite.LoggedStatements;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.sqlite.WalCheckpointer;
 import kontor.store.embedded.sqlite.WalGuard;
+import kontor.store.embedded.table.TableLag;
 import kontor.store.embedded.table.WriterTables;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,6 +35,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogWriter {
     private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
+
+    /** How long the reads between two batches may keep the next from being written. */
+    private static final long BRIEF_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private final SqlConnection db;
     private final WriterTables tables;
     private final Settings settings;
@@ -147,6 +152,9 @@ public final class LogWriter {
                 if (!batch.isEmpty()) {
                     write(batch);
                 }
+                if (isWriting() && !tables.lag.hasReads()) {
+                    readBriefly();
+                }
                 if (nanosUntilCommit() <= 0 || (isWriting() && (transaction.isLarge() || tables.lag.hasReads()))) {
                     commitTables();
                 }
@@ -253,6 +261,27 @@ public final class LogWriter {
             checkpointer.afterCommit();
         } catch (SQLException e) {
             handleFailure(e);
+        }
+    }
+
+    // A commit for a few rows would write and sync every changed page, and empty the caches of all readers.
+    private void readBriefly() {
+        long until = System.nanoTime() + BRIEF_NANOS;
+        for (var read : tables.lag.takeBriefReads()) {
+            if (!isAnsweredBefore(until, read)) {
+                tables.lag.await(read);
+            }
+        }
+    }
+
+    private boolean isAnsweredBefore(long nanos, TableLag.WaitingRead read) {
+        try {
+            transaction.openComplete();
+            return db.readsBefore(nanos, () -> read.runOn(db));
+        } catch (Throwable e) {
+            LOG.debug("a read is left to the readers", e);
+            transaction.rollBack();
+            return false;
         }
     }
 

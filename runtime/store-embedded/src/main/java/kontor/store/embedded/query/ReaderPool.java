@@ -94,6 +94,25 @@ public final class ReaderPool {
         return submit(query, true, lag.touches(id));
     }
 
+    /**
+     * Like {@link #readInTransaction}, for a query that finds each row in an index and usually returns few. The writer tries it in its
+     * own transaction, so it may be begun twice, and must not block.
+     */
+    public <T> CompletableFuture<T> readBriefly(Query<T> query) {
+        var read = new PooledRead<>(query, true);
+        if (threads.isShutdown()) {
+            read.start();
+        } else {
+            lag.awaitBriefly(read);
+        }
+        return read.result;
+    }
+
+    /** Like {@link #readBriefly(Query)}, but it goes straight to a reader if the tables have every change of the row with this id. */
+    public <T> CompletableFuture<T> readBriefly(String id, Query<T> query) {
+        return lag.touches(id) ? readBriefly(query) : submit(query, true, false);
+    }
+
     /** Like {@link #read}, but all statements see the same snapshot of the database. */
     public <T> CompletableFuture<T> readInTransaction(Query<T> query) {
         return submit(query, true, true);

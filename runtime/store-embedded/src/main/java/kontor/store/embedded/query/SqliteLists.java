@@ -78,10 +78,10 @@ public final class SqliteLists implements ListRows {
         // Most ids are new and need not wait for the tables. A message that exists is read again, because its runs may
         // have changed.
         return lag.touches(id)
-                ? readers.read(query)
+                ? readers.readBriefly(query)
                 : readers.readWithoutWaiting(query)
                         .thenCompose(found ->
-                                found.isEmpty() ? CompletableFuture.completedStage(found) : readers.read(query));
+                                found.isEmpty() ? CompletableFuture.completedStage(found) : readers.readBriefly(query));
     }
 
     static LoggedMessage logged(SqlConnection db, ResultSet message, boolean withRuns) throws SQLException {
@@ -168,8 +168,13 @@ public final class SqliteLists implements ListRows {
 
     @Override
     public SubjectIndex<SQLException> subjects() {
-        return (isForList, search) ->
-                (isForList ? listReaders : readers).scan(false, db -> search.in(new SqliteSubjects(db)));
+        return (isForList, search) -> isForList
+                ? listReaders.scan(false, db -> search.in(new SqliteSubjects(db)))
+                : readers.readBriefly(db -> {
+                            search.in(new SqliteSubjects(db));
+                            return true;
+                        })
+                        .thenAccept(_ -> {});
     }
 
     // --- runs

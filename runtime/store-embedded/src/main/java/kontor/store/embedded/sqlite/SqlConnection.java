@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.Function;
@@ -30,6 +31,7 @@ public final class SqlConnection implements AutoCloseable {
     private @Nullable LoggedStatements recording;
     private @Nullable StepCounter counter;
     private long stepsTaken;
+    private OptionalLong rowsUntil = OptionalLong.empty();
     private volatile long deadline = System.nanoTime() + Long.MAX_VALUE / 2;
 
     public SqlConnection(Connection connection) {
@@ -76,6 +78,48 @@ public final class SqlConnection implements AutoCloseable {
     /** Sets the deadline of the current read, as a value of {@link System#nanoTime}. */
     public void setDeadline(long nanos) {
         deadline = nanos;
+    }
+
+    /** Reads that pass their results on by themselves. */
+    public interface Reads {
+        void run() throws SQLException;
+    }
+
+    /** Not an exception, because reads take those for their own failure. */
+    private static final class OutOfTime extends Error {
+        private static final long serialVersionUID = 1;
+
+        OutOfTime() {
+            super(null, null, false, false);
+        }
+    }
+
+    /**
+     * Abandons reads at the first row after a value of {@link System#nanoTime}, and returns whether they have finished. Unlike a
+     * {@linkplain #setDeadline deadline}, it costs nothing while SQLite works, and does not end a statement that is slow to find a row.
+     */
+    public boolean readsBefore(long nanos, Reads reads) throws SQLException {
+        rowsUntil = OptionalLong.of(nanos);
+        try {
+            requireTime();
+            reads.run();
+            return true;
+        } catch (OutOfTime _) {
+            return false;
+        } finally {
+            rowsUntil = OptionalLong.empty();
+        }
+    }
+
+    private void requireTime() {
+        if (rowsUntil.isPresent() && System.nanoTime() - rowsUntil.getAsLong() > 0) {
+            throw new OutOfTime();
+        }
+    }
+
+    private boolean next(ResultSet rows) throws SQLException {
+        requireTime();
+        return rows.next();
     }
 
     /** Returns the connection's callback function, emptied for the next query. */
@@ -165,7 +209,7 @@ public final class SqlConnection implements AutoCloseable {
         bind(statement, sql.values().toArray());
         int taken = 0;
         try (var rows = statement.executeQuery()) {
-            while (rows.next() && taker.read(rows)) {
+            while (next(rows) && taker.read(rows)) {
                 taken++;
             }
         }
@@ -183,18 +227,18 @@ public final class SqlConnection implements AutoCloseable {
         var statement = dynamic(sql);
         bind(statement, values.toArray());
         try (var rows = statement.executeQuery()) {
-            while (rows.next()) {
+            while (next(rows)) {
                 visitor.visit(rows);
             }
         }
     }
 
-    private static <T> List<T> list(PreparedStatement statement, RowReader<T> reader, @Nullable Object... values)
+    private <T> List<T> list(PreparedStatement statement, RowReader<T> reader, @Nullable Object... values)
             throws SQLException {
         bind(statement, values);
         try (var rows = statement.executeQuery()) {
             var result = new ArrayList<T>();
-            while (rows.next()) {
+            while (next(rows)) {
                 result.add(reader.read(rows));
             }
             return result;
@@ -206,7 +250,7 @@ public final class SqlConnection implements AutoCloseable {
         var statement = prepared(sql);
         bind(statement, values);
         try (var rows = statement.executeQuery()) {
-            return rows.next() ? Optional.of(reader.read(rows)) : Optional.empty();
+            return next(rows) ? Optional.of(reader.read(rows)) : Optional.empty();
         }
     }
 

@@ -28,6 +28,7 @@ public final class TableLag {
 
     private final Runnable wakeWriter;
     private List<WaitingRead> reads = new ArrayList<>();
+    private List<WaitingRead> briefReads = new ArrayList<>();
     private boolean behind;
 
     private record Key(int noun, String id) {}
@@ -37,7 +38,7 @@ public final class TableLag {
         /** Starts the read, because the tables have caught up. */
         void start();
 
-        /** Runs the read in the writer's own transaction, because the tables cannot catch up now. An error of SQLite may end that transaction. */
+        /** Runs the read in the writer's own transaction, because it is brief or the tables cannot catch up now. An error of SQLite may end that transaction. */
         void runOn(SqlConnection writer) throws SQLException;
 
         void fail(Throwable cause);
@@ -62,15 +63,24 @@ public final class TableLag {
 
     /** Starts a read once the tables contain every write that has been acknowledged so far. */
     public void await(WaitingRead read) {
-        if (hold(read)) {
+        await(read, false);
+    }
+
+    /** Like {@link #await}, but the writer first tries to answer the read itself. It must be safe to begin it twice. */
+    public void awaitBriefly(WaitingRead read) {
+        await(read, true);
+    }
+
+    private void await(WaitingRead read, boolean isBrief) {
+        if (hold(read, isBrief)) {
             wakeWriter.run();
         } else {
             read.start();
         }
     }
 
-    private synchronized boolean hold(WaitingRead read) {
-        return behind && reads.add(read);
+    private synchronized boolean hold(WaitingRead read, boolean isBrief) {
+        return behind && (isBrief ? briefReads : reads).add(read);
     }
 
     // --- for the writer
@@ -94,6 +104,7 @@ public final class TableLag {
         unlogged.clear();
     }
 
+    /** Whether a read waits for a commit. */
     public synchronized boolean hasReads() {
         return !reads.isEmpty();
     }
@@ -101,6 +112,13 @@ public final class TableLag {
     public synchronized List<WaitingRead> takeReads() {
         var taken = reads;
         reads = new ArrayList<>();
+        taken.addAll(takeBriefReads());
+        return taken;
+    }
+
+    public synchronized List<WaitingRead> takeBriefReads() {
+        var taken = briefReads;
+        briefReads = new ArrayList<>();
         return taken;
     }
 
