@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
+import kontor.kernel.backend.Coalescer;
 import kontor.kernel.backend.OldMessages;
 import kontor.kernel.backend.PageCounts;
 import kontor.kernel.backend.ShardRows;
@@ -32,9 +33,13 @@ import kontor.kernel.where.WaitAddress;
 import kontor.store.sql.Sql;
 
 /** Reads the rows of shards. */
-record PostgresShardRows(Reads reads, Epochs epochs) implements ShardRows {
+record PostgresShardRows(Reads reads, Epochs epochs, Coalescer<String, List<String>> forms) implements ShardRows {
     private static final String SLOTS = "SELECT kind, body FROM {schema}.slot WHERE ";
     private static final String IN_ORDER = " ORDER BY position";
+
+    PostgresShardRows(Reads reads, Epochs epochs) {
+        this(reads, epochs, Gatherer.of(types -> reads.now(session -> formsOf(session, types))));
+    }
 
     @Override
     public CompletionStage<StoredShard> read(int shard, Instant horizon) {
@@ -166,17 +171,26 @@ record PostgresShardRows(Reads reads, Epochs epochs) implements ShardRows {
                 PostgresShardRows::waiting));
     }
 
-    // Jumps from each form to the next in the index, where DISTINCT would read all waits.
+    // Every message asks for the forms of its type, so all types share one statement.
     @Override
     public CompletionStage<List<String>> waitForms(String type) {
+        return forms.ask(type);
+    }
+
+    // Jumps from each form to the next in the index, where DISTINCT would read all waits.
+    private static List<List<String>> formsOf(Session session, List<String> types) throws SQLException {
         var sql = new Sql("""
-                WITH RECURSIVE forms AS (
-                  (SELECT body, form FROM {schema}.slot WHERE type = ? AND form > '' ORDER BY form LIMIT 1) UNION ALL
-                  SELECT n.* FROM forms f, LATERAL
-                    (SELECT body, form FROM {schema}.slot WHERE type = ? AND form > f.form ORDER BY form LIMIT 1) n)
-                SELECT body FROM forms""", List.of(type, type));
-        return reads.plain(session -> session.indexed(
-                sql, row -> Objects.requireNonNull(waiting(row).address()).form()));
+                WITH RECURSIVE forms(place, type, form, body) AS (
+                  SELECT place, type, '' COLLATE "C", NULL::text FROM unnest(?::text[]) WITH ORDINALITY u(type, place) UNION ALL
+                  SELECT f.place, f.type, n.form, n.body FROM forms f, LATERAL
+                    (SELECT form, body FROM {schema}.slot WHERE type = f.type AND form > f.form ORDER BY form LIMIT 1) n)
+                SELECT body, place FROM forms WHERE body IS NOT NULL""", List.<Object>of((Object) types.toArray(String[]::new)));
+        var found = types.stream().<List<String>>map(_ -> new ArrayList<>()).toList();
+        var _ = session.indexed(
+                sql,
+                row -> found.get(row.getInt(2) - 1)
+                        .add(Objects.requireNonNull(waiting(row).address()).form()));
+        return found;
     }
 
     @Override
