@@ -38,6 +38,10 @@ record PeerProgram(Path project) {
         var classPath = project.resolve("target/classes") + File.pathSeparator + project.resolve("target/lib/*");
         var java = Child.JAVA_HOME.resolve("bin/java").toString();
         var command = new ArrayList<>(List.of(java, HEAP, "-XX:+UseCompactObjectHeaders", "-cp", classPath));
+        // The launcher gives a node the same.
+        if (Files.exists(Path.of("/sys/kernel/mm/transparent_hugepage"))) {
+            command.add("-XX:+UseTransparentHugePages");
+        }
         command.add("kontor.peer." + project.getFileName() + ".Main");
         ports.forEach(port -> command.add(port.toString()));
         return Child.start("program", folder, command, environment);
