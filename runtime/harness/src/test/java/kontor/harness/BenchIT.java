@@ -60,6 +60,15 @@ class BenchIT {
                 .contains("10 wallets, a total of 10,000,000,000", "one hot wallet, a total of 10,000,000,000");
     }
 
+    @Test
+    void aSoakAtSaturationPlotsBothWorkloadsAndTheHeap(@TempDir Path folder, @TempDir Path plots) {
+        var command = saturated(folder, "soak", "--keys=10", "--connections=4", "--plots=" + plots);
+
+        assertThat(command.out()).contains("increments for", "transfers for");
+        assertThat(plots.resolve("soak-rate.svg")).content().contains(">track<", ">hot transfers<");
+        assertThat(plots.resolve("soak-heap.svg")).content().contains("<polyline");
+    }
+
     // Each connection sends an order at once, so the tenth is among them however slow the node is.
     @Test
     void sagaShipsItsOrdersAndCompensatesTheRefusedOnes(@TempDir Path folder) {

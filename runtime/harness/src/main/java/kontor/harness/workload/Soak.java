@@ -1,52 +1,91 @@
 package kontor.harness.workload;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
+import kontor.harness.contender.Kontor;
 import kontor.harness.load.Load;
 import kontor.harness.report.Figure;
 import kontor.harness.report.Plot;
+import kontor.harness.report.Sample;
 import kontor.harness.report.Table;
 import kontor.harness.report.Text;
 import kontor.harness.system.Folders;
 
-/** {@code soak}: {@code track} at a fixed rate for a long time, and how rate, latency and the size of the store change. */
+/**
+ * {@code soak}: load for a long time, and how rate, latency, heap and the size of the store change. It is {@code track} at a fixed rate,
+ * or at saturation {@code track} and transfers of a hot wallet in turns.
+ */
 final class Soak {
     private static final long USUAL_RATE = 500;
     private static final int USUAL_ROUNDS = 60;
 
-    private Soak() {}
+    private final Session session;
+    private final Table table;
+    private final boolean saturates;
+    private final Map<String, Plot> plots = Map.of(
+            "rate", Plot.overTime("requests a second", Figure.RATE),
+            "p99", Plot.overTime("p99 in ms", Figure.P99),
+            "heap", Plot.overTime("heap after a collection, MB", Figure.HEAP),
+            "size", Plot.overTime("the store with its log, MB", Figure.SIZE));
+
+    private Soak(Session session, Table table) {
+        this.session = session;
+        this.table = table;
+        this.saturates = session.options.phases.equals(List.of(Options.Phase.SATURATION));
+    }
 
     static void run(Session session, Table table) {
-        var options = session.options;
-        var load = Load.open(options.connections(), options.round(), (double)
-                (options.rates.isEmpty() ? USUAL_RATE : options.rates.getFirst()));
-        var plots = Map.of(
-                "rate", Plot.overTime("track: requests a second", Figure.RATE),
-                "p99", Plot.overTime("track: p99 in ms", Figure.P99),
-                "size", Plot.overTime("the store with its log, MB", Figure.SIZE));
+        var soak = new Soak(session, table);
         try (var stores = new Stores(session);
                 var lineup = new Lineup(session)) {
             stores.start(lineup, List.of(session.sources.benchJar()));
-            var kontor = lineup.all().getFirst();
-            var driver = new Driver(session, kontor, kontor.track(Requests.keys(options.keys)));
-            driver.warmUp();
-            for (int round = 1; round <= options.rounds(USUAL_ROUNDS); round++) {
-                long seconds = Math.round(round * options.seconds);
-                var label = "until " + Text.count(seconds) + " s";
-                var meter = new Meter(session, kontor);
-                var outcome = driver.send(label, load);
-                var sample = Driver.figures(outcome).with(meter.costs(outcome.succeeded()));
-                table.add(
-                        label,
-                        kontor.name(),
-                        sample.with(
-                                Figure.SIZE,
-                                Folders.bytes(stores.folder(options.stores().getFirst())) / (double) (1 << 20)));
-                plots.values().forEach(plot -> plot.add(seconds, table.rows(label)));
-            }
-            driver.check();
+            soak.measure((Kontor) lineup.all().getFirst(), stores);
         } finally {
-            plots.forEach((name, plot) -> session.write("soak-" + name, plot));
+            soak.plots.forEach((name, plot) -> session.write("soak-" + name, plot));
         }
+    }
+
+    private void measure(Kontor kontor, Stores stores) {
+        var options = session.options;
+        var drivers = drivers(kontor);
+        drivers.values().forEach(Driver::warmUp);
+        for (int round = 1; round <= options.rounds(USUAL_ROUNDS); round++) {
+            long seconds = Math.round(round * options.seconds * drivers.size());
+            var label = "until " + Text.count(seconds) + " s";
+            drivers.forEach((name, driver) -> table.add(label, name, round(kontor, driver, label)));
+            double bytes = (double) Folders.bytes(stores.folder(options.stores().getFirst()));
+            table.add(
+                    label,
+                    kontor.name(),
+                    new Sample()
+                            .with(Figure.SIZE, bytes / (1 << 20))
+                            .with(Figure.HEAP, kontor.nodes().getFirst().heapMegabytes()));
+            plots.values().forEach(plot -> plot.add(seconds, table.rows(label)));
+        }
+        drivers.values().forEach(Driver::check);
+    }
+
+    private SequencedMap<String, Driver> drivers(Kontor kontor) {
+        long keys = session.options.keys;
+        var drivers = new LinkedHashMap<String, Driver>();
+        drivers.put("track", new Driver(session, kontor, kontor.track(Requests.keys(keys))));
+        if (saturates) {
+            kontor.openWallets(keys, Transfers.OPENING_CENTS);
+            drivers.put("hot transfers", new Driver(session, kontor, kontor.transfer(Transfers.withHotWallet(keys))));
+        }
+        return drivers;
+    }
+
+    private Sample round(Kontor kontor, Driver driver, String label) {
+        var options = session.options;
+        long rate = options.rates.isEmpty() ? USUAL_RATE : options.rates.getFirst();
+        var load = saturates
+                ? Load.closed(options.connections(), options.round())
+                : Load.open(options.connections(), options.round(), (double) rate);
+        var meter = new Meter(session, kontor);
+        var outcome = driver.send(label, load);
+        return Driver.figures(outcome).with(meter.costs(outcome.succeeded()));
     }
 }

@@ -11,7 +11,7 @@ import kontor.harness.report.Text;
 /** Transactions that move money between two wallets: any two, and then always with the same wallet on one side. */
 final class Transfers {
     /** No wallet runs out, so every request is a commit. */
-    private static final long OPENING_CENTS = 1_000_000_000;
+    static final long OPENING_CENTS = 1_000_000_000;
 
     private Transfers() {}
 
