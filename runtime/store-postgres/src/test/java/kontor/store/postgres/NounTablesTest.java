@@ -200,7 +200,8 @@ final class NounTablesTest {
                     null,
                     10);
 
-            var plan = database.read(session -> session.indexed(Sql.of("EXPLAIN ", query), row -> row.getString(1)));
+            var plan = database.read(session ->
+                    session.query(Sql.of("SET enable_seqscan = off; EXPLAIN ", query), row -> row.getString(1)));
 
             assertThat(String.join(" ", plan)).containsPattern(index + " [^>]*Index Cond: [^F]*[<=>] ");
         }
