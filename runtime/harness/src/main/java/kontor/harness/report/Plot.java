@@ -48,12 +48,15 @@ public final class Plot {
 
     /** Adds the rows that were measured at a size, which is larger than those before. */
     public void add(long size, List<Row> rows) {
-        for (var row : rows) {
-            var all = row.values(figure).summaryStatistics();
-            if (all.getCount() > 0) {
-                lines.computeIfAbsent(row.contender(), _ -> new ArrayList<>())
-                        .add(new Point(size, row.median(figure), all.getMin(), all.getMax()));
-            }
+        rows.forEach(row -> add(size, row.contender(), row));
+    }
+
+    /** Adds one such row to the line with a name. */
+    public void add(long size, String line, Row row) {
+        var all = row.values(figure).summaryStatistics();
+        if (all.getCount() > 0) {
+            lines.computeIfAbsent(line, _ -> new ArrayList<>())
+                    .add(new Point(size, row.median(figure), all.getMin(), all.getMax()));
         }
     }
 

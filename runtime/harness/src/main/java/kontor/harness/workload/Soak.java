@@ -53,18 +53,26 @@ final class Soak {
         drivers.values().forEach(Driver::warmUp);
         for (int round = 1; round <= options.rounds(USUAL_ROUNDS); round++) {
             long seconds = Math.round(round * options.seconds * drivers.size());
-            var label = "until " + Text.count(seconds) + " s";
-            drivers.forEach((name, driver) -> table.add(label, name, round(kontor, driver, label)));
+            drivers.forEach((name, driver) -> add(kontor, seconds, name, round(kontor, driver, label(name, seconds))));
             double bytes = (double) Folders.bytes(stores.folder(options.stores().getFirst()));
-            table.add(
-                    label,
-                    kontor.name(),
-                    new Sample()
-                            .with(Figure.SIZE, bytes / (1 << 20))
-                            .with(Figure.HEAP, kontor.nodes().getFirst().heapMegabytes()));
-            plots.values().forEach(plot -> plot.add(seconds, table.rows(label)));
+            double heap = kontor.nodes().getFirst().heapMegabytes();
+            add(
+                    kontor,
+                    seconds,
+                    "node",
+                    new Sample().with(Figure.SIZE, bytes / (1 << 20)).with(Figure.HEAP, heap));
         }
         drivers.values().forEach(Driver::check);
+    }
+
+    private static String label(String line, long seconds) {
+        return line + ", until " + Text.count(seconds) + " s";
+    }
+
+    private void add(Kontor kontor, long seconds, String line, Sample sample) {
+        var label = label(line, seconds);
+        table.add(label, kontor.name(), sample);
+        plots.values().forEach(plot -> plot.add(seconds, line, table.rows(label).getFirst()));
     }
 
     private SequencedMap<String, Driver> drivers(Kontor kontor) {
