@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -293,9 +294,16 @@ public final class ImportFile {
             return new Item(row, null, "it has more cells than the header");
         }
         if (generated != null) {
-            var item = withFields(row, Json.object(), new LinkedHashSet<>());
+            // The id comes from the file's own names, so that a rename does not change it.
+            var written = Json.object();
+            var item = withFields(
+                    row,
+                    Json.object(),
+                    new LinkedHashSet<>(),
+                    (column, value) -> put(
+                            written, column, column.writtenPath(), column.asWritten(value, row.cell(column.index()))));
             if (item.entity() != null) {
-                item.entity().put("id", generated.next(asWritten(row)));
+                item.entity().put("id", generated.next(written));
             }
             return item;
         }
@@ -314,31 +322,17 @@ public final class ImportFile {
                     null,
                     "the id " + Cells.quoted(id) + " is in " + table.place(before) + " already; keep one of the two");
         }
-        return withFields(row, entity, problems);
+        return withFields(row, entity, problems, (_, _) -> {});
     }
 
-    /** Returns the values of a valid row under the file's own names, so that a rename does not change its generated id. */
-    private ObjectNode asWritten(Table.Row row) {
-        var written = Json.object();
-        for (var column : columns.taken()) {
-            var cell = row.cell(column.index());
-            read(
-                    row,
-                    column,
-                    new LinkedHashSet<>(),
-                    value -> put(written, column, column.writtenPath(), column.asWritten(value, cell)));
-        }
-        return written;
-    }
-
-    private Item withFields(Table.Row row, ObjectNode entity, Set<String> problems) {
+    private Item withFields(
+            Table.Row row, ObjectNode entity, Set<String> problems, BiConsumer<ImportColumn, JsonNode> eachValue) {
         for (var column : columns.taken()) {
             if (!column.field().name().equals("id")) {
-                read(
-                        row,
-                        column,
-                        problems,
-                        value -> put(entity, column, column.field().path(), value));
+                read(row, column, problems, value -> {
+                    put(entity, column, column.field().path(), value);
+                    eachValue.accept(column, value);
+                });
             }
         }
         var reason = problems.isEmpty() ? uniqueCells.whyRepeated(row) : String.join("; ", problems);
