@@ -187,12 +187,7 @@ final class Database implements AutoCloseable {
     static <T> List<T> atomically(Session session, List<Sql> statements, Session.Reader<T> reader) throws SQLException {
         var parts = new ArrayList<Object>(List.of("BEGIN ISOLATION LEVEL READ COMMITTED;" + DURABLY + ";"));
         statements.forEach(statement -> parts.addAll(List.of(statement, ";")));
-        try {
-            return session.marks().commit(session, Sql.of(parts.toArray()), reader);
-        } catch (SQLException | RuntimeException | Error e) {
-            rollBack(session.connection(), e);
-            throw e;
-        }
+        return within(session, _ -> session.marks().commit(session, Sql.of(parts.toArray()), reader));
     }
 
     static void atomically(Session session, List<Sql> statements) throws SQLException {
