@@ -53,7 +53,8 @@ final class Soak {
         drivers.values().forEach(Driver::warmUp);
         for (int round = 1; round <= options.rounds(USUAL_ROUNDS); round++) {
             long seconds = Math.round(round * options.seconds * drivers.size());
-            drivers.forEach((name, driver) -> add(kontor, seconds, name, round(kontor, driver, label(name, seconds))));
+            var number = "round " + round;
+            drivers.forEach((name, driver) -> add(kontor, seconds, name, round(kontor, driver, name + ", " + number)));
             double bytes = (double) Folders.bytes(stores.folder(options.stores().getFirst()));
             double heap = kontor.nodes().getFirst().heapMegabytes();
             add(
@@ -65,12 +66,8 @@ final class Soak {
         drivers.values().forEach(Driver::check);
     }
 
-    private static String label(String line, long seconds) {
-        return line + ", until " + Text.count(seconds) + " s";
-    }
-
     private void add(Kontor kontor, long seconds, String line, Sample sample) {
-        var label = label(line, seconds);
+        var label = line + ", until " + Text.count(seconds) + " s";
         table.add(label, kontor.name(), sample);
         plots.values().forEach(plot -> plot.add(seconds, line, table.rows(label).getFirst()));
     }

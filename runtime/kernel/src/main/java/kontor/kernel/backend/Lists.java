@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kontor.kernel.backend.ListRows.Mark;
 import kontor.kernel.backend.ListRows.MessageScan;
@@ -91,7 +92,7 @@ public final class Lists {
                 new Paging<Long, LoggedMessage>(PageItems.ofMessages(limit), limit + 1L),
                 page -> {
                     var scan = new MessageScan(type, since, mark(cursor).position(), true, true);
-                    return index.search(true, rows -> new SubjectSearch<>(rows).messages(subject, scan, page));
+                    return index.walk(rows -> new SubjectSearch<>(rows).messages(subject, scan, page));
                 },
                 position -> cursor(new Mark(position, 0)));
     }
@@ -107,8 +108,7 @@ public final class Lists {
                 new Paging<Mark, RunRecord>(PageItems.ofRuns(limit), limit + 1L),
                 page -> {
                     var before = Cursors.mark(cursor, true);
-                    return index.search(
-                            true, rows -> new SubjectSearch<>(rows).runs(subject, state, rule, before, page));
+                    return index.walk(rows -> new SubjectSearch<>(rows).runs(subject, state, rule, before, page));
                 },
                 mark -> Cursors.of(mark, true));
     }
@@ -175,30 +175,42 @@ public final class Lists {
 
     private CompletionStage<List<LoggedMessage>> first(
             String type, Instant since, long after, Sought sought, Predicate<Message> matches, int limit) {
-        var found = new ArrayList<LoggedMessage>();
         var scan = new MessageScan(type, since, after, false, false);
-        Sink<Long, LoggedMessage> sink = (_, logged) -> {
+        var index = port.subjects();
+        if (index != null && !sought.values().isEmpty()) {
+            return search(index, sought, scan, () -> new FirstMatches(matches, limit));
+        }
+        var first = new FirstMatches(matches, limit);
+        return (sought.withStrays() ? port.messages(scan, first) : CompletableFuture.allOf())
+                .thenApply(_ -> first.found);
+    }
+
+    private static <X extends Exception> CompletionStage<List<LoggedMessage>> search(
+            SubjectIndex<X> index, Sought sought, MessageScan scan, Supplier<FirstMatches> sinks) {
+        return index.search(rows -> {
+            var first = sinks.get();
+            new SubjectSearch<>(rows).arrivals(sought, scan, first);
+            return first.found;
+        });
+    }
+
+    private static final class FirstMatches implements Sink<Long, LoggedMessage> {
+        final List<LoggedMessage> found = new ArrayList<>();
+        private final Predicate<Message> matches;
+        private final int limit;
+
+        FirstMatches(Predicate<Message> matches, int limit) {
+            this.matches = matches;
+            this.limit = limit;
+        }
+
+        @Override
+        public boolean add(Long position, LoggedMessage logged) {
             if (found.size() < limit && matches.test(logged.message())) {
                 found.add(logged);
             }
             return found.size() < limit;
-        };
-        return arrivals(port.subjects(), sought, scan, sink, found::clear).thenApply(_ -> found);
-    }
-
-    private <X extends Exception> CompletionStage<Void> arrivals(
-            @Nullable SubjectIndex<X> index,
-            Sought sought,
-            MessageScan scan,
-            Sink<Long, LoggedMessage> sink,
-            Runnable reset) {
-        if (index != null && !sought.values().isEmpty()) {
-            return index.search(false, rows -> {
-                reset.run();
-                new SubjectSearch<>(rows).arrivals(sought, scan, sink);
-            });
         }
-        return sought.withStrays() ? port.messages(scan, sink) : CompletableFuture.allOf();
     }
 
     private static List<Message> messagesOf(List<LoggedMessage> found) {

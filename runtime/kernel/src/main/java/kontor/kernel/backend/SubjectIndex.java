@@ -6,11 +6,19 @@ import org.jetbrains.annotations.ApiStatus;
 /** Lends a search the {@link SubjectRows} of a backend, on a thread that may block. */
 @ApiStatus.Internal
 public interface SubjectIndex<X extends Exception> {
-    /** Some reads that belong together. */
-    interface Search<X extends Exception> {
+    /** Some reads that belong together, and pass their results on by themselves. */
+    interface Walk<X extends Exception> {
         void in(SubjectRows<X> rows) throws X;
     }
 
-    /** Runs a search. A business waits for those that are not for a list, and the backend may abandon these and begin them again. */
-    CompletionStage<Void> search(boolean isForList, Search<X> search);
+    /** Some reads that belong together, and only return what they find. */
+    interface Search<T, X extends Exception> {
+        T in(SubjectRows<X> rows) throws X;
+    }
+
+    /** Runs the reads of a list, which may be slow. */
+    CompletionStage<Void> walk(Walk<X> walk);
+
+    /** Runs a search that a business waits for. The backend may abandon it and begin it again. */
+    <T> CompletionStage<T> search(Search<T, X> search);
 }

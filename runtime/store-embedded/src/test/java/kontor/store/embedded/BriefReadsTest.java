@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
@@ -19,6 +20,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.where.WaitAddress;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +76,27 @@ final class BriefReadsTest {
         }
 
         // Time also ends the transaction of the tables.
+        assertThat(Objects.requireNonNull(store.figures().get("store_table_commits_total")))
+                .isLessThan(runs * 0.9);
+    }
+
+    @Test
+    void aWaitIsFoundAsSoonAsItIsWrittenAndNoLongerOnceItIsOver() {
+        int runs = 100;
+        for (int i = 0; i < runs; i++) {
+            var id = "r" + i;
+            var wanted = Map.of("field" + i, "1");
+            var address = WaitAddress.of(TYPE, wanted);
+            start(id);
+
+            write(new ShardEvent.Awaiting(id, 0, TYPE, wanted, at(1), address));
+            assertThat(await(store.waitForms(TYPE))).containsExactly(address.form());
+            assertThat(await(store.waitingAt(TYPE, Set.of(address)))).hasSize(1);
+
+            write(new ShardEvent.AwaitingOver(id, 0));
+            assertThat(await(store.waitingAt(TYPE, Set.of(address)))).isEmpty();
+        }
+
         assertThat(Objects.requireNonNull(store.figures().get("store_table_commits_total")))
                 .isLessThan(runs * 0.9);
     }

@@ -51,20 +51,21 @@ final class Embeddings {
         // The lock makes a delete of the entity either come first, or see the vector. Only the primary key has this
         // order.
         private Sql statement(String waiting) {
-            return new Sql(
-                    "INSERT INTO {schema}.vector AS v SELECT ?, id, ?, ? FROM " + table.relation()
-                            + " WHERE id = ANY(ARRAY[?::text]) AND _deleted = 0 ORDER BY id FOR SHARE" + waiting
-                            + " ON CONFLICT (noun, id) DO UPDATE"
-                            + " SET version = excluded.version, vector = excluded.vector WHERE excluded.version >= v.version",
-                    List.of(table.number(), version, bytes, id));
+            return Sql.of(
+                    new Sql(
+                            "INSERT INTO {schema}.vector AS v SELECT ?, id, ?, ?",
+                            List.of(table.number(), version, bytes)),
+                    " FROM " + table.relation() + " WHERE id",
+                    Session.anyOf(List.of(id)),
+                    " AND _deleted = 0 ORDER BY id FOR SHARE" + waiting + " ON CONFLICT (noun, id) DO UPDATE"
+                            + " SET version = excluded.version, vector = excluded.vector WHERE excluded.version >= v.version");
         }
     }
 
     /** Puts vectors, and returns them. It never waits for a row while it holds another, which could lock it with the writer. */
     static List<Put> put(Session session, List<Put> vectors) throws SQLException {
         var skipped = Database.transaction(session, _ -> {
-            Writers.giveWayIfFrozen(session);
-            session.followOrders();
+            Writers.beginUpkeep(session);
             var rest = new ArrayList<Put>();
             for (var one : vectors) {
                 if (session.update(one.statement(" SKIP LOCKED")) == 0) {

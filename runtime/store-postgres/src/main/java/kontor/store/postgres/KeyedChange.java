@@ -8,7 +8,7 @@ import kontor.store.sql.Sql;
  * that were found.
  *
  * <p>A row that another transaction changes in between may be skipped. The caller must therefore count the rows, or hold a lock that keeps
- * such changes out. It needs {@link Batch#SETTINGS}.
+ * such changes out. It needs {@link Batch#SETTINGS} or {@link Session#UNSORTED}.
  *
  * @param table the table, which the statement calls {@code t}
  * @param keys the rows {@code u}

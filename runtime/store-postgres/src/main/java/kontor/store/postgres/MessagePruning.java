@@ -93,9 +93,8 @@ final class MessagePruning implements OldMessages<Long> {
     // It waits for no lock: a message with a run that is being written stays, and a writer that comes later misses its
     // run.
     private long delete(Session session, List<Long> candidates) throws SQLException {
-        Writers.giveWayIfFrozen(session);
+        Writers.beginUpkeep(session);
         // Other indexes hold the position too, and look as cheap as the primary key while the table is believed empty.
-        session.followOrders();
         var messages = session.byKey(
                 Sql.of(
                         "SELECT position, runs FROM {schema}.message WHERE position",

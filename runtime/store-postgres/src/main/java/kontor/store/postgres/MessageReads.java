@@ -28,6 +28,12 @@ final class MessageReads {
               SELECT (SELECT min(type) FROM {schema}.message WHERE type > t.type) FROM types t WHERE t.type IS NOT NULL)
             """;
 
+    /**
+     * Finds the row {@code t} at the position of {@code u} while sorting is off. Other indexes hold the position too, and look as cheap
+     * while a table is believed empty, but none has this order. With an equality, the planner would drop the order.
+     */
+    static final String AT_POSITION = "t.position >= u.position AND t.position <= u.position ORDER BY t.position";
+
     private static final int MOST_FOR_A_FLOOR = 100_000;
 
     record Identity(String source, String id) {
@@ -95,11 +101,11 @@ final class MessageReads {
                 .map(RunBrief::id)
                 .toList();
         var sql = Sql.of(
-                "SELECT " + CommitMark.WRITER + " FROM {schema}.message WHERE position = ANY(",
+                "(SELECT " + CommitMark.WRITER + " FROM {schema}.message WHERE position = ANY(",
                 Sql.value(messages.stream().mapToLong(LoggedMessage::position).toArray()),
-                ") UNION ALL SELECT " + CommitMark.WRITER + " FROM {schema}.run WHERE id",
+                ") ORDER BY position) UNION ALL SELECT " + CommitMark.WRITER + " FROM {schema}.run WHERE id",
                 Session.anyOf(ended));
-        return session.indexed(sql, row -> row.getLong(1));
+        return session.ordered(sql, row -> row.getLong(1));
     }
 
     static Optional<LoggedMessage> first(Session session, String id) throws SQLException {

@@ -95,10 +95,19 @@ final class PostgresLists implements ListRows {
 
     @Override
     public @Nullable SubjectIndex<SQLException> subjects() {
-        return nouns.subjects().isUsable()
-                ? (isForList, search) ->
-                        (isForList ? slowReads : reads).scan(session -> search.in(new PostgresSubjects(session)))
-                : null;
+        return nouns.subjects().isUsable() ? new Subjects() : null;
+    }
+
+    private final class Subjects implements SubjectIndex<SQLException> {
+        @Override
+        public CompletionStage<Void> walk(Walk<SQLException> walk) {
+            return slowReads.scan(session -> walk.in(new PostgresSubjects(session)));
+        }
+
+        @Override
+        public <T> CompletionStage<T> search(Search<T, SQLException> search) {
+            return reads.snapshot(session -> search.in(new PostgresSubjects(session)));
+        }
     }
 
     // --- runs

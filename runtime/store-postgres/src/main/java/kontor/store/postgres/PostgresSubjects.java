@@ -67,7 +67,8 @@ record PostgresSubjects(Session session) implements SubjectRows<SQLException> {
                 row -> row.getLong(1));
     }
 
-    // The planner would read and sort all entries of a key that it takes to be rare.
+    // The planner would read and sort all entries of a key that it takes to be rare. Later reads of the snapshot must
+    // sort.
     private <T> List<T> inOrder(Sql sql, Session.Reader<T> reader) throws SQLException {
         return session.indexed(Sql.of("SET LOCAL enable_sort = off;", sql, ";SET LOCAL enable_sort = on"), reader);
     }
@@ -85,16 +86,15 @@ record PostgresSubjects(Session session) implements SubjectRows<SQLException> {
                 " m WHERE TRUE",
                 Sql.and("accepted >= ", scan.since() == null ? null : Times.of(scan.since())),
                 Sql.and("type = ", scan.type()));
-        return MessageReads.forScan(session, scan, session.indexed(sql, MessageReads::found));
+        return MessageReads.forScan(session, scan, inOrder(sql, MessageReads::found));
     }
 
     @Override
     public List<RunPlace> runsOfMessages(List<Long> positions, @Nullable RunState state, @Nullable String rule)
             throws SQLException {
         var runs = new Unnest("position bigint, id text");
-        session.byKey(
-                        Sql.of("SELECT position, runs FROM ", at("message", positions), " m"),
-                        row -> Map.entry(row.getLong(1), MessageReads.runIds(row, 2)))
+        var sql = Sql.of("SELECT m.position, runs FROM ", at("message", positions), " m");
+        Session.asMap(inOrder(sql, row -> Map.entry(row.getLong(1), MessageReads.runIds(row, 2))))
                 .forEach((position, ids) -> ids.forEach(id -> runs.add(position, id)));
         return places(
                 "(SELECT * FROM ",
@@ -132,9 +132,9 @@ record PostgresSubjects(Session session) implements SubjectRows<SQLException> {
 
     @Override
     public Map<Long, RunRecord> runs(List<Long> positions) throws SQLException {
-        return session.byKey(
-                Sql.of("SELECT position, " + RunReads.RUN + " FROM ", at("run", positions), " r"),
-                row -> Map.entry(row.getLong(1), PackedBodies.run(row, 2)));
+        return Session.asMap(inOrder(
+                Sql.of("SELECT r.position, " + RunReads.RUN + " FROM ", at("run", positions), " r"),
+                row -> Map.entry(row.getLong(1), PackedBodies.run(row, 2))));
     }
 
     private static Sql matching(@Nullable RunState state, @Nullable String rule) {
@@ -145,7 +145,8 @@ record PostgresSubjects(Session session) implements SubjectRows<SQLException> {
         return Sql.of(
                 "unnest(",
                 array(positions),
-                ") u(p), LATERAL (SELECT * FROM {schema}." + table + " WHERE position = p LIMIT 1)");
+                ") u(position), LATERAL (SELECT * FROM {schema}." + table + " t WHERE " + MessageReads.AT_POSITION
+                        + " LIMIT 1)");
     }
 
     private static Sql array(Collection<Long> numbers) {

@@ -1,18 +1,16 @@
 package kontor.store.postgres;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kontor.kernel.backend.ListRows;
 import kontor.kernel.backend.Sink;
-import kontor.kernel.message.Message;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
@@ -33,11 +31,6 @@ final class RunReads {
 
     /** A step, and the run that it belongs to. */
     record StepOfRun(StepRecord step, RunRecord run) {}
-
-    private record Owner(RunRecord run, Message message) {}
-
-    /** Steps from a row of their own, or from that of their owner. */
-    private record Part(@Nullable Owner owner, List<StepRecord> steps) {}
 
     private RunReads() {}
 
@@ -78,24 +71,25 @@ final class RunReads {
 
     /** Reads a run with its message, and its steps up to an index. As one statement, it sees one state of the database. */
     static Optional<ActiveRun> active(Session session, String id, int lastStep) throws SQLException {
-        var parts = session.indexed(new Sql(ACTIVE, List.of(id, id, lastStep)), RunReads::part);
-        // A retry writes rows, which replace the steps in the run's own row.
+        var owners = new ArrayList<ActiveRun>(1);
         var steps = new TreeMap<Integer, StepRecord>();
-        parts.forEach(part -> part.steps()
-                .forEach(step -> steps.merge(step.index(), step, (known, _) -> part.owner() == null ? step : known)));
-        return parts.stream()
-                .map(Part::owner)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .map(owner -> new ActiveRun(
-                        owner.run(),
-                        owner.message(),
-                        List.copyOf(steps.headMap(lastStep, true).values())));
-    }
-
-    private static Part part(ResultSet row) throws SQLException {
-        var owner = row.getBytes(1) == null ? null : new Owner(PackedBodies.run(row, 1), PackedBodies.message(row, 4));
-        return new Part(owner, PackedBodies.steps(row, 3));
+        session.indexed(new Sql(ACTIVE, List.of(id, id, lastStep)), row -> {
+            var found = PackedBodies.steps(row, 3);
+            if (row.getBytes(1) == null) {
+                found.forEach(step -> steps.put(step.index(), step));
+            } else {
+                owners.add(new ActiveRun(PackedBodies.run(row, 1), PackedBodies.message(row, 4), found));
+            }
+            return true;
+        });
+        return owners.stream().findFirst().map(owner -> {
+            // A retry writes rows, which replace the steps in the run's own row.
+            owner.steps().forEach(step -> steps.putIfAbsent(step.index(), step));
+            return new ActiveRun(
+                    owner.run(),
+                    owner.message(),
+                    List.copyOf(steps.headMap(lastStep, true).values()));
+        });
     }
 
     // The state is a literal, so that the partial index is known to apply.

@@ -27,7 +27,8 @@ record Session(Connection connection, String quotedSchema, CommitMarks marks, At
     private static final String INDEXED =
             "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true);";
 
-    private static final String UNSORTED = INDEXED.replace(";", ", set_config('enable_sort', 'off', true);");
+    /** Makes the rest of a transaction use, for a query with an order, an index that has this order. */
+    static final String UNSORTED = INDEXED.replace(";", ", set_config('enable_sort', 'off', true);");
 
     private record Untyped(String text) {}
 
@@ -122,15 +123,15 @@ record Session(Connection connection, String quotedSchema, CommitMarks marks, At
     /** Like {@link #byKey}, for the rows of a noun with these ids. Without sorting, their order leaves the planner only the primary key. */
     <K, V> Map<K, V> byId(String selectFrom, Collection<String> ids, Reader<Map.Entry<K, V>> reader)
             throws SQLException {
-        return asMap(query(Sql.of(UNSORTED, selectFrom, " WHERE id", anyOf(ids), " ORDER BY id"), reader));
+        return asMap(ordered(Sql.of(selectFrom, " WHERE id", anyOf(ids), " ORDER BY id"), reader));
     }
 
-    /** Makes the rest of a transaction use, for a query with an order, an index that has this order. */
-    void followOrders() throws SQLException {
-        update(UNSORTED);
+    /** Like {@link #indexed}, where several indexes hold a key, and the query names one of them by its order. */
+    <T> List<T> ordered(Sql sql, Reader<T> reader) throws SQLException {
+        return query(UNSORTED + sql.text(), reader, sql.values().toArray());
     }
 
-    private static <K, V> Map<K, V> asMap(List<Map.Entry<K, V>> entries) {
+    static <K, V> Map<K, V> asMap(List<Map.Entry<K, V>> entries) {
         var found = new HashMap<K, V>();
         entries.forEach(entry -> found.put(entry.getKey(), entry.getValue()));
         return found;

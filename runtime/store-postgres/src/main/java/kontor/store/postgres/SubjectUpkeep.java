@@ -91,7 +91,7 @@ final class SubjectUpkeep implements AutoCloseable {
         long reported = System.nanoTime() - BETWEEN_REPORTS.toNanos();
         while (!isClosed && lacking(1) > 0) {
             int rows = database.transaction(session -> {
-                Writers.giveWayIfFrozen(session);
+                Writers.beginUpkeep(session);
                 return indexMessages(session) + indexRuns(session);
             });
             done += rows;
@@ -141,7 +141,7 @@ final class SubjectUpkeep implements AutoCloseable {
             var message = PackedBodies.message(row, 2);
             return rows.add(row.getLong(1), SubjectKeys.of(message), SubjectKeys.holders(message));
         });
-        return update(session, "message t SET about = u.about, holders = u.holders", rows);
+        return update(session, "message", "about = u.about, holders = u.holders", rows);
     }
 
     private static int indexRuns(Session session) throws SQLException {
@@ -151,7 +151,7 @@ final class SubjectUpkeep implements AutoCloseable {
                 row -> rows.add(
                         row.getLong(1),
                         SubjectKeys.ofRow(PackedBodies.run(row, 2).row())));
-        return update(session, "run t SET row_key = u.row_key", rows);
+        return update(session, "run", "row_key = u.row_key", rows);
     }
 
     private static Sql next(String columnsAndRows) {
@@ -159,9 +159,9 @@ final class SubjectUpkeep implements AutoCloseable {
                 + " FOR UPDATE SKIP LOCKED");
     }
 
-    private static int update(Session session, String change, Unnest rows) throws SQLException {
+    private static int update(Session session, String table, String assignments, Unnest rows) throws SQLException {
         return session.update(
-                Sql.of("UPDATE {schema}." + change + " FROM ", rows.sql(), " WHERE t.position = u.position"));
+                new KeyedChange("{schema}." + table, rows, MessageReads.AT_POSITION).update(assignments, "TRUE"));
     }
 
     @Override

@@ -52,11 +52,11 @@ final class Writers {
     }
 
     /**
-     * Lets {@link #endFrozen} end a transaction that draws no positions, but locks rows that a writer or the next owner of a shard needs.
-     * Readers of the log do not wait for it.
+     * Begins a transaction that draws no positions, but locks rows that a writer or the next owner of a shard needs. {@link #endFrozen}
+     * may end it, and readers of the log do not wait for it. Its queries use the indexes that have their order.
      */
-    static void giveWayIfFrozen(Session session) throws SQLException {
-        session.update("SELECT pg_advisory_xact_lock_shared(" + KEY + "::int, 1)");
+    static void beginUpkeep(Session session) throws SQLException {
+        session.update(Session.UNSORTED + "SELECT pg_advisory_xact_lock_shared(" + KEY + "::int, 1)");
     }
 
     /** Repeats a transaction for a while if it fails on a lock, which may be that of a frozen node. */

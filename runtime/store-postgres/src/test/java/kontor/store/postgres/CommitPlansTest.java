@@ -9,13 +9,16 @@ import static kontor.testkit.contract.StoreFixtures.run;
 import static kontor.testkit.contract.StoreFixtures.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import kontor.kernel.backend.ListRows.MessageScan;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.entity.Tombstone;
 import kontor.kernel.message.Envelope;
+import kontor.kernel.message.SubjectKeys;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardEvent;
@@ -172,6 +175,12 @@ final class CommitPlansTest {
                 new ShardEvent.Undelayed("later"),
                 written(last));
         write(store, written(StoreFixtures.stored(THING, id, last.after(), purge, 9)));
+        Schemas.query(settings, """
+                UPDATE {schema}.message SET about = %1$s WHERE id = 'asked';
+                UPDATE {schema}.run SET is_row = true, row_key = %1$s WHERE id = 'r'""".formatted(SubjectKeys.UNKNOWN));
+        try (var database = Database.forReads(settings)) {
+            new SubjectUpkeep(database).catchUp();
+        }
         await(store.claim(new Claim("Thing", "name", "a", id, 0)));
         await(store.release(new Claim("Thing", "name", "a", id, 1)));
         assertThat(await(store.prune(at(1_000)))).isPositive();
@@ -191,6 +200,33 @@ final class CommitPlansTest {
             LockSupport.parkNanos(20_000_000);
         }
         assertThat(Schemas.query(settings, used)).containsExactly("id1");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OF_NEW_TABLES", "OF_EMPTIED_TABLES"})
+    void aRowIsReadByItsPositionAlthoughSeveralIndexesHoldIt(Statistics statistics) throws SQLException {
+        try (var store = Schemas.open(settings, THING);
+                var connection = new Connector(settings).getConnection()) {
+            await(store.own(SHARD));
+            grow(statistics);
+            var asked = message("asked", "s", 1);
+            write(store, new ShardEvent.Accepted(asked, List.of(run("r", SHARD, asked, RunState.COMPLETED, null))));
+            connection.setAutoCommit(false);
+            var session = new Session(connection, settings.schema());
+            var subjects = new PostgresSubjects(session);
+
+            var logged = MessageReads.logged(session, List.of(MessageReads.Identity.of(asked)));
+            var positions = List.of(logged.getFirst().orElseThrow().position());
+            var runs = subjects.runsOfMessages(positions, null, null);
+
+            assertThat(subjects.runs(List.of(runs.getFirst().run()))).hasSize(1);
+            assertThat(subjects.messages(positions, new MessageScan(asked.type(), at(0), 0, false, true)))
+                    .hasSize(1);
+            var passedOver = "SELECT relname || ': ' || pg_stat_get_xact_blocks_fetched(oid) FROM pg_class"
+                    + " WHERE relnamespace = '{schema}'::regnamespace AND pg_stat_get_xact_blocks_fetched(oid) > ?";
+            assertThat(session.<String>query(passedOver, row -> row.getString(1), MOST_VISITS))
+                    .isEmpty();
+        }
     }
 
     // The driver prepares a statement after some uses, and may then send it in another way.

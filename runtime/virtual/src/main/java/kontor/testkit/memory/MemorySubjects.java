@@ -20,8 +20,13 @@ import org.jspecify.annotations.Nullable;
 record MemorySubjects(MemoryTables tables, Function<MessageLog.Row, LoggedMessage> logged)
         implements SubjectRows<RuntimeException>, SubjectIndex<RuntimeException> {
     @Override
-    public CompletionStage<Void> search(boolean isForList, Search<RuntimeException> search) {
-        return tables.done(() -> search.in(this));
+    public CompletionStage<Void> walk(Walk<RuntimeException> walk) {
+        return tables.done(() -> walk.in(this));
+    }
+
+    @Override
+    public <T> CompletionStage<T> search(Search<T, RuntimeException> search) {
+        return tables.now(() -> search.in(this));
     }
 
     @Override

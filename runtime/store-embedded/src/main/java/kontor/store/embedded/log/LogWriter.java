@@ -269,7 +269,7 @@ public final class LogWriter {
         long until = System.nanoTime() + BRIEF_NANOS;
         for (var read : tables.lag.takeBriefReads()) {
             if (!isAnsweredBefore(until, read)) {
-                tables.lag.await(read);
+                tables.lag.await(read, TableLag.Wait.FOR_COMMIT);
             }
         }
     }

@@ -15,6 +15,7 @@ import kontor.store.embedded.Settings;
 import kontor.store.embedded.sqlite.EmbeddedMetrics;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.table.TableLag;
+import kontor.store.embedded.table.TableLag.Wait;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteErrorCode;
@@ -81,17 +82,17 @@ public final class ReaderPool {
 
     /** Runs a query on the pool, once the tables contain every write that has been acknowledged so far. */
     public <T> CompletableFuture<T> read(Query<T> query) {
-        return submit(query, false, true);
+        return submit(query, false, Wait.FOR_COMMIT);
     }
 
     /** Runs a query on the tables as they are. This is for rows that the {@link TableLag} does not touch. */
     public <T> CompletableFuture<T> readWithoutWaiting(Query<T> query) {
-        return submit(query, false, false);
+        return submit(query, false, Wait.NONE);
     }
 
     /** Like {@link #readInTransaction}, but waits only if the tables lack a change of the row with this id. */
     public <T> CompletableFuture<T> readById(String id, Query<T> query) {
-        return submit(query, true, lag.touches(id));
+        return submit(query, true, lag.touches(id) ? Wait.FOR_COMMIT : Wait.NONE);
     }
 
     /**
@@ -99,23 +100,17 @@ public final class ReaderPool {
      * own transaction, so it may be begun twice, and must not block.
      */
     public <T> CompletableFuture<T> readBriefly(Query<T> query) {
-        var read = new PooledRead<>(query, true);
-        if (threads.isShutdown()) {
-            read.start();
-        } else {
-            lag.awaitBriefly(read);
-        }
-        return read.result;
+        return submit(query, true, Wait.BRIEFLY);
     }
 
     /** Like {@link #readBriefly(Query)}, but it goes straight to a reader if the tables have every change of the row with this id. */
     public <T> CompletableFuture<T> readBriefly(String id, Query<T> query) {
-        return lag.touches(id) ? readBriefly(query) : submit(query, true, false);
+        return submit(query, true, lag.touches(id) ? Wait.BRIEFLY : Wait.NONE);
     }
 
     /** Like {@link #read}, but all statements see the same snapshot of the database. */
     public <T> CompletableFuture<T> readInTransaction(Query<T> query) {
-        return submit(query, true, true);
+        return submit(query, true, Wait.FOR_COMMIT);
     }
 
     /** Like {@link #read} or {@link #readInTransaction}, for a scan. */
@@ -124,16 +119,12 @@ public final class ReaderPool {
             scan.run(db);
             return true;
         };
-        return submit(query, transactional, true).thenAccept(_ -> {});
+        return submit(query, transactional, Wait.FOR_COMMIT).thenAccept(_ -> {});
     }
 
-    private <T> CompletableFuture<T> submit(Query<T> query, boolean transactional, boolean waits) {
+    private <T> CompletableFuture<T> submit(Query<T> query, boolean transactional, Wait wait) {
         var read = new PooledRead<>(query, transactional);
-        if (waits && !threads.isShutdown()) {
-            lag.await(read);
-        } else {
-            read.start();
-        }
+        lag.await(read, threads.isShutdown() ? Wait.NONE : wait);
         return read.result;
     }
 

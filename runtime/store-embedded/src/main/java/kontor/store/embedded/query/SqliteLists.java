@@ -168,13 +168,17 @@ public final class SqliteLists implements ListRows {
 
     @Override
     public SubjectIndex<SQLException> subjects() {
-        return (isForList, search) -> isForList
-                ? listReaders.scan(false, db -> search.in(new SqliteSubjects(db)))
-                : readers.readBriefly(db -> {
-                            search.in(new SqliteSubjects(db));
-                            return true;
-                        })
-                        .thenAccept(_ -> {});
+        return new SubjectIndex<>() {
+            @Override
+            public CompletionStage<Void> walk(Walk<SQLException> walk) {
+                return listReaders.scan(false, db -> walk.in(new SqliteSubjects(db)));
+            }
+
+            @Override
+            public <T> CompletionStage<T> search(Search<T, SQLException> search) {
+                return readers.readBriefly(db -> search.in(new SqliteSubjects(db)));
+            }
+        };
     }
 
     // --- runs

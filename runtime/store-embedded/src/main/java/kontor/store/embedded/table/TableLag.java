@@ -33,6 +33,16 @@ public final class TableLag {
 
     private record Key(int noun, String id) {}
 
+    /** How a read gets to see every write that has been acknowledged so far. */
+    public enum Wait {
+        /** It starts at once, because no such write concerns it. */
+        NONE,
+        /** The writer first tries to answer it in its own transaction. It must be safe to begin it twice. */
+        BRIEFLY,
+        /** It starts once the tables are committed. */
+        FOR_COMMIT
+    }
+
     /** A read that waits for the tables. */
     public interface WaitingRead {
         /** Starts the read, because the tables have caught up. */
@@ -61,26 +71,17 @@ public final class TableLag {
         return entities.get(new Key(table.number(), id));
     }
 
-    /** Starts a read once the tables contain every write that has been acknowledged so far. */
-    public void await(WaitingRead read) {
-        await(read, false);
-    }
-
-    /** Like {@link #await}, but the writer first tries to answer the read itself. It must be safe to begin it twice. */
-    public void awaitBriefly(WaitingRead read) {
-        await(read, true);
-    }
-
-    private void await(WaitingRead read, boolean isBrief) {
-        if (hold(read, isBrief)) {
+    /** Starts a read, now or after its wait. */
+    public void await(WaitingRead read, Wait wait) {
+        if (wait != Wait.NONE && hold(read, wait)) {
             wakeWriter.run();
         } else {
             read.start();
         }
     }
 
-    private synchronized boolean hold(WaitingRead read, boolean isBrief) {
-        return behind && (isBrief ? briefReads : reads).add(read);
+    private synchronized boolean hold(WaitingRead read, Wait wait) {
+        return behind && (wait == Wait.BRIEFLY ? briefReads : reads).add(read);
     }
 
     // --- for the writer
