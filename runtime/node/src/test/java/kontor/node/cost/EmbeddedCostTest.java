@@ -16,9 +16,12 @@ import org.junit.jupiter.api.AutoClose;
 
 /** Takes the statements from SQLite's connections. */
 class EmbeddedCostTest extends CostContract {
-    /** Documents, the check of an idle shard, and transactions: time ends that of the tables, and a read has one only after that. */
-    private static final Pattern CHORE = Pattern.compile(
-            "\\bk_(journal|actor|snapshot|meta)\\b|^(BEGIN|COMMIT|PRAGMA|SELECT sequence, epoch FROM k_shard)");
+    /**
+     * Documents, the check of an idle shard, and transactions: time ends that of the tables, which then gets the shards' rows, and a read
+     * has one only after that.
+     */
+    private static final Pattern CHORE =
+            Pattern.compile("\\bk_(journal|actor|snapshot|meta|shard)\\b|^(BEGIN|COMMIT|PRAGMA)");
 
     private static final String SIZE = "SELECT sum(payload) FROM dbstat WHERE name NOT IN"
             + " ('k_lane', 'k_outbox', 'k_shard', 'k_meta', 'k_journal', 'k_actor', 'k_snapshot')";

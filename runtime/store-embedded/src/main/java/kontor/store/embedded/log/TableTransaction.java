@@ -95,7 +95,7 @@ final class TableTransaction {
     /** Like {@link #open}, and also executes the statements that have only been logged so far. */
     void openComplete() throws SQLException {
         open();
-        tables.steps.catchUp();
+        tables.catchUp();
     }
 
     /**

@@ -54,14 +54,7 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
 
     @Override
     public Head head() throws SQLException {
-        var known = tables.heads.get(shard);
-        return known != null
-                ? known
-                : db.first(
-                                "SELECT sequence, epoch FROM k_shard WHERE shard = ?",
-                                row -> new Head(row.getLong(1), row.getLong(2)),
-                                shard)
-                        .orElse(new Head(0, 0));
+        return tables.shards.head(shard);
     }
 
     @Override
@@ -113,13 +106,8 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
     // --- writing
 
     @Override
-    public void putHead(Head head) throws SQLException {
-        db.update(
-                "INSERT OR REPLACE INTO k_shard(shard, sequence, epoch) VALUES(?, ?, ?)",
-                shard,
-                head.sequence(),
-                head.epoch());
-        tables.heads.put(shard, head);
+    public void putHead(Head head) {
+        tables.shards.put(shard, head);
     }
 
     @Override

@@ -1,12 +1,9 @@
 package kontor.store.embedded.table;
 
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.function.Consumer;
-import kontor.kernel.rows.RowAccess;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.packed.Deflation;
 import kontor.store.packed.StepText;
@@ -18,7 +15,7 @@ public final class WriterTables {
     public final RunTable runs;
     public final StepTable steps;
     final EntityTable entities;
-    final Map<Integer, RowAccess.Head> heads = new HashMap<>();
+    final ShardTable shards;
     final Deflation deflation = new Deflation();
 
     /** All steps of open runs that have begun lately, by their indexes. They are also rows of {@link #steps}. */
@@ -33,11 +30,18 @@ public final class WriterTables {
             throws SQLException {
         this.db = db;
         this.messages = new MessageTable(db, shards);
+        this.shards = new ShardTable(db);
         this.runs = new RunTable(db);
         this.steps = new StepTable(db);
         this.entities = new EntityTable(db);
         this.lag = lag;
         this.vectors = new VectorTable(db, vectorListener);
+    }
+
+    /** Executes the statements that have only been logged so far. */
+    public void catchUp() throws SQLException {
+        steps.catchUp();
+        shards.catchUp();
     }
 
     /** Returns the current point of the transaction, for {@link #rollBackTo}. */
@@ -52,7 +56,7 @@ public final class WriterTables {
         runs.load();
         steps.clear();
         entities.load();
-        heads.clear();
+        shards.clear();
         stepRows.clear();
         lag.discardUnlogged();
     }
