@@ -1,6 +1,8 @@
 package kontor.ingress.http;
 
 import java.util.Arrays;
+import java.util.Set;
+import java.util.stream.Collectors;
 import kontor.kernel.access.TaskSignatures;
 import kontor.kernel.access.UnsubscribeSignatures;
 import kontor.kernel.port.StripeCheckout;
@@ -17,19 +19,18 @@ public enum LinkArea {
     UNSUBSCRIBE(UnsubscribeSignatures.PATH);
 
     private static final LinkArea[] ALL = values();
+    private static final Set<String> SEGMENTS =
+            Arrays.stream(ALL).map(area -> area.prefix.replace("/", "")).collect(Collectors.toUnmodifiableSet());
 
     private final String prefix;
-    private final String segment;
 
     LinkArea(String prefix) {
         this.prefix = prefix;
-        this.segment = prefix.replace("/", "");
     }
 
     /** Returns whether a call is for one of them. */
     public static boolean contains(Call call) {
-        var first = call.path().getFirst();
-        return Arrays.stream(ALL).anyMatch(area -> area.segment.equals(first));
+        return SEGMENTS.contains(call.path().getFirst());
     }
 
     /** Returns whether a problem at this path is shown as a page. The page of a decision words its own. */

@@ -189,7 +189,7 @@ public final class RequestGuard {
     }
 
     private boolean isThisMachine(String host) {
-        return THIS_MACHINE.matcher(host).matches() || host.equals(settings.host());
+        return host.equals(settings.host()) || THIS_MACHINE.matcher(host).matches();
     }
 
     private static String host(String authority) {

@@ -6,10 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import kontor.sdk.spi.SubjectHash;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -20,8 +17,8 @@ public final class Ids {
     private static final char[] ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz".toCharArray();
     private static final int TIME_DIGITS = 9;
     private static final int HASH_DIGITS = 14;
-    /** The digests that are not in use. A new one is larger than most inputs, and each run has a new thread. */
-    private static final Queue<MessageDigest> IDLE = new ConcurrentLinkedQueue<>();
+    /** It is only copied, which is faster than looking up the algorithm, or than sharing used ones between threads. */
+    private static final MessageDigest EMPTY = sha256();
 
     private Ids() {}
 
@@ -35,14 +32,13 @@ public final class Ids {
 
     /** Returns the SHA-256 of the parts, each terminated by a zero byte so that no two lists collide. */
     public static byte[] digest(String... parts) {
-        var digest = Objects.requireNonNullElseGet(IDLE.poll(), Ids::sha256);
-        for (var part : parts) {
-            digest.update(String.valueOf(part).getBytes(StandardCharsets.UTF_8));
-            digest.update((byte) 0);
+        var text = parts.length == 0 ? "" : String.join("\0", parts) + '\0';
+        try {
+            return ((MessageDigest) EMPTY.clone()).digest(text.getBytes(StandardCharsets.UTF_8));
+        } catch (CloneNotSupportedException _) {
+            // A security provider that an operator has installed may not offer copies.
+            return sha256().digest(text.getBytes(StandardCharsets.UTF_8));
         }
-        var hash = digest.digest();
-        IDLE.add(digest);
-        return hash;
     }
 
     /** Returns a hash of 32 hexadecimal digits. */

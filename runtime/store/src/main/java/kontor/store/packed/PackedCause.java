@@ -3,7 +3,6 @@ package kontor.store.packed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.EntityVersion;
 import kontor.kernel.message.TransactionLink;
@@ -11,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A {@link Cause} in bytes. Its ids are written relative to an id in the same row, which mostly is its run's or begins with it. */
 public final class PackedCause {
-    private static final Pattern TRACEPARENT = Pattern.compile("[^-]{2}-[^-]{32}-[^-]{16}-[^-]{2}");
+    /** Where the dashes of a trace context are, which has 55 characters. */
+    private static final int[] DASHES = {2, 35, 52};
+
+    private static final int TRACE_LENGTH = 55;
 
     private PackedCause() {}
 
@@ -56,10 +58,21 @@ public final class PackedCause {
         }
         // Without its dashes a trace context is hexadecimal.
         var trace = cause.traceparent();
-        var isUsual = trace != null && TRACEPARENT.matcher(trace).matches();
-        out.text(cause.by()).flag(isUsual).text(trace != null && isUsual ? trace.replace("-", "") : trace);
+        var digits = trace == null ? null : withoutDashes(trace);
+        out.text(cause.by()).flag(digits != null).text(digits == null ? trace : digits);
         out.text(cause.tracestate()).number(cause.persons().size());
         cause.persons().forEach(out::text);
+    }
+
+    /** Returns null if the dashes could not be put back. */
+    private static @Nullable String withoutDashes(String trace) {
+        for (int dash : DASHES) {
+            if (trace.length() != TRACE_LENGTH || trace.charAt(dash) != '-') {
+                return null;
+            }
+        }
+        var digits = trace.replace("-", "");
+        return digits.length() == TRACE_LENGTH - DASHES.length ? digits : null;
     }
 
     public static Cause read(Unpacker in, String known) {

@@ -10,6 +10,12 @@ import org.jspecify.annotations.Nullable;
 public final class Packer {
     static final int NANOS_PER_MILLI = 1_000_000;
 
+    private static final boolean[] IS_DIGIT = new boolean['f' + 1];
+
+    static {
+        "0123456789abcdef".chars().forEach(digit -> IS_DIGIT[digit] = true);
+    }
+
     private byte[] bytes;
     private int size;
     private long lastSecond;
@@ -21,8 +27,9 @@ public final class Packer {
     /** Returns whether a text consists of pairs of lower-case hexadecimal digits, so that bytes can stand for it. */
     public static boolean isHex(String text) {
         for (int i = 0; i < text.length(); i++) {
+            // One comparison, because a processor cannot predict whether a digit of a hash is a letter.
             char digit = text.charAt(i);
-            if ((digit < '0' || digit > '9') && (digit < 'a' || digit > 'f')) {
+            if (digit > 'f' || !IS_DIGIT[digit]) {
                 return false;
             }
         }
