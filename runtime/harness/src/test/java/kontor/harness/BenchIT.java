@@ -53,11 +53,14 @@ class BenchIT {
     }
 
     @Test
-    void transferCommitsEveryAcknowledgedRequestAndKeepsTheTotal(@TempDir Path folder) {
-        var command = saturated(folder, "transfer", "--keys=10", "--connections=4");
+    void transferCommitsEveryAcknowledgedRequestAndKeepsTheTotal(@TempDir Path folder, @TempDir Path plots) {
+        var command = saturated(folder, "transfer", "--keys=10", "--connections=4", "--plots=" + plots);
 
         assertThat(command.out())
                 .contains("10 wallets, a total of 10,000,000,000", "one hot wallet, a total of 10,000,000,000");
+        assertThat(plots.resolve("transfer-one-hot-wallet-4-connections.svg"))
+                .content()
+                .contains(">kontor<");
     }
 
     @Test

@@ -1,17 +1,18 @@
 package kontor.harness.report;
 
+import static kontor.harness.report.Svg.dot;
+import static kontor.harness.report.Svg.line;
+import static kontor.harness.report.Svg.round;
+import static kontor.harness.report.Svg.text;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /** A curve as SVG: sizes on a logarithmic axis or time on a linear one, a line of medians for each contender, and a bar over its rounds. */
 public final class Plot {
-    // Distinguishable with the common kinds of colour blindness.
-    private static final List<String> COLOURS = List.of("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00");
-    private static final int WIDTH = 720;
     private static final int HEIGHT = 380;
     private static final int LEFT = 70;
     private static final int RIGHT = 560;
@@ -68,11 +69,7 @@ public final class Plot {
         double step = step(most);
         int steps = Math.max(1, (int) Math.ceil(most / step));
         var scale = new Scale(sizes, step * steps, isLinear);
-        var svg = new StringBuilder();
-        svg.append("<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 " + WIDTH + " " + HEIGHT + "' width='" + WIDTH
-                + "' font-family='sans-serif' font-size='13' fill='#222' role='img'>\n<title>" + escape(title)
-                + "</title>\n<rect width='100%' height='100%' fill='#fff'/>\n");
-        svg.append(text(LEFT, 26, "font-size='16' font-weight='bold'", title));
+        var svg = new StringBuilder(Svg.begin(HEIGHT, LEFT, title));
         svg.append(text((LEFT + RIGHT) / 2.0, BOTTOM + 45, "text-anchor='middle'", axis));
         for (int i = 0; i <= steps; i++) {
             double y = scale.y(i * step);
@@ -89,7 +86,7 @@ public final class Plot {
         for (var line : lines.entrySet()) {
             svg.append(curve(line.getKey(), line.getValue(), index++, scale));
         }
-        return svg.append("</svg>\n").toString();
+        return svg.append(Svg.END).toString();
     }
 
     private record Scale(List<Long> sizes, double top, boolean isLinear) {
@@ -115,7 +112,7 @@ public final class Plot {
     }
 
     private static String curve(String name, List<Point> points, int index, Scale scale) {
-        var colour = COLOURS.get(index % COLOURS.size());
+        var colour = Svg.COLOURS.get(index % Svg.COLOURS.size());
         var corners = points.stream()
                 .map(point -> round(scale.x(point.size)) + "," + round(scale.y(point.median)))
                 .collect(Collectors.joining(" "));
@@ -128,26 +125,5 @@ public final class Plot {
         }
         int y = TOP + 22 * index;
         return svg + dot(RIGHT + 20, y, colour) + text(RIGHT + 32, y + 4, "", name);
-    }
-
-    private static String dot(double x, double y, String colour) {
-        return "<circle cx='" + round(x) + "' cy='" + round(y) + "' r='4' fill='" + colour + "'/>\n";
-    }
-
-    private static String line(double x1, double y1, double x2, double y2, String colour) {
-        return "<path d='M" + round(x1) + " " + round(y1) + "L" + round(x2) + " " + round(y2) + "' stroke='" + colour
-                + "'/>\n";
-    }
-
-    private static String text(double x, double y, String attributes, String text) {
-        return "<text x='" + round(x) + "' y='" + round(y) + "' " + attributes + ">" + escape(text) + "</text>\n";
-    }
-
-    private static String round(double value) {
-        return String.format(Locale.ROOT, "%.1f", value);
-    }
-
-    private static String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;");
     }
 }

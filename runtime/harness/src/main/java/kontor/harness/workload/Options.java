@@ -261,7 +261,8 @@ public final class Options {
     @Option(
             names = "--plots",
             paramLabel = "FOLDER",
-            description = "The folder for the charts of growth, backlog, soak and rolling; target/bench by default.")
+            description =
+                    "The folder for the charts; target/bench by default. With this option, a stream of requests also draws its rates.")
     @Nullable
     Path plots;
 

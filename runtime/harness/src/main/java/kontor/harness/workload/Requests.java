@@ -12,6 +12,7 @@ import kontor.harness.contender.Job;
 import kontor.harness.contender.Kontor;
 import kontor.harness.load.Load;
 import kontor.harness.load.Traffic;
+import kontor.harness.report.Bars;
 import kontor.harness.report.Figure;
 import kontor.harness.report.Table;
 import kontor.harness.report.Text;
@@ -124,6 +125,9 @@ final class Requests {
         var saturation = prefix + options.connectionsLabel();
         if (options.phases.contains(Phase.SATURATION)) {
             Driver.inTurns(drivers, table, saturation, driver -> Load.closed(driver.connections(), options.round()));
+            if (options.plots != null) {
+                drawRates(session, table, saturation);
+            }
         }
         if (options.phases.contains(Phase.SINGLE)) {
             Driver.inTurns(drivers, table, prefix + "one connection", Load.closed(1, options.round()));
@@ -139,6 +143,18 @@ final class Requests {
         }
         drivers.forEach(Driver::check);
         weighings.forEach(Runnable::run);
+    }
+
+    private static void drawRates(Session session, Table table, String label) {
+        var rows = table.rows(label);
+        // A response may come before its work is done, and then the rate of responses would flatter.
+        boolean endsLater = rows.stream().allMatch(row -> Double.isFinite(row.median(Figure.DONE_RATE)));
+        var figure = endsLater ? Figure.DONE_RATE : Figure.RATE;
+        var name = table.workload() + ", " + label;
+        var title = name + (endsLater ? ": completed a second" : ": responses a second");
+        session.write(
+                name.replace(",", "").replace(' ', '-'),
+                Bars.svg(title, rows, figure, contender -> contender.startsWith(Session.MEASURED)));
     }
 
     // Latencies can be compared only at the same rate, and one that every contender sustains.

@@ -28,6 +28,9 @@ import kontor.harness.system.Scratch;
 
 /** One call of the command, with everything that its workloads share. */
 public final class Session implements AutoCloseable {
+    /** The name of the build that is measured. Its contenders' names begin with it. */
+    static final String MEASURED = "kontor";
+
     final Sources sources;
     final Options options;
     final Report report;
@@ -84,7 +87,7 @@ public final class Session implements AutoCloseable {
     List<Build> builds() {
         if (builds.isEmpty()) {
             var first = options.kontor == null ? sources.nodeJar() : options.kontor;
-            var measured = build("kontor", first, options.jvm);
+            var measured = build(MEASURED, first, options.jvm);
             builds.add(options.editions ? measured.inSecondEdition() : measured);
             if (options.hasSecondBuild()) {
                 var flags = options.againstJvm.isEmpty() ? options.jvm : options.againstJvm;
@@ -143,8 +146,12 @@ public final class Session implements AutoCloseable {
     }
 
     void write(String name, Plot plot) {
+        write(name, plot.svg());
+    }
+
+    void write(String name, String svg) {
         var folder = Objects.requireNonNullElse(options.plots, sources.root().resolve("target/bench"));
-        report.plot(Folders.write(Folders.create(folder).resolve(name + ".svg"), plot.svg()));
+        report.plot(Folders.write(Folders.create(folder).resolve(name + ".svg"), svg));
     }
 
     /** The builds with the heap that the targets for a million allow. */
