@@ -25,9 +25,8 @@ final class Database implements AutoCloseable {
     // The server ends the transaction of a frozen node, whose locks others may be waiting for.
     private static final String WRITING = "BEGIN ISOLATION LEVEL READ COMMITTED;"
             + " SET LOCAL idle_in_transaction_session_timeout = '10s'; " + DURABLY;
-    private static final String READING = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;"
-            + " SET LOCAL idle_in_transaction_session_timeout = '60s'; SET LOCAL statement_timeout = '30s';"
-            + " SET LOCAL jit = off; SET LOCAL plan_cache_mode = force_custom_plan";
+    private static final String SNAPSHOT = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;"
+            + " SET LOCAL idle_in_transaction_session_timeout = '60s'; SET LOCAL statement_timeout = '30s';";
 
     private static final int MOST_STALLS = 3;
 
@@ -35,6 +34,20 @@ final class Database implements AutoCloseable {
     private final Pools.Pool pool;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final CommitMarks marks;
+
+    /** How the queries of a snapshot are planned. */
+    enum Plans {
+        /** Each time, for the values of their parameters. */
+        CUSTOM(" SET LOCAL jit = off; SET LOCAL plan_cache_mode = force_custom_plan"),
+        /** Once for a connection. This is for queries that leave the planner no choice, and take less time than their planning. */
+        GENERIC(" SET LOCAL plan_cache_mode = force_generic_plan");
+
+        private final String opening;
+
+        Plans(String settings) {
+            opening = SNAPSHOT + settings;
+        }
+    }
 
     /** Work with a connection. */
     interface Work<T extends @Nullable Object> {
@@ -135,7 +148,11 @@ final class Database implements AutoCloseable {
 
     /** Runs reads that see one state of the database. */
     <T extends @Nullable Object> T snapshot(Work<T> work) {
-        return read(session -> within(session.openedBy(READING), reading -> {
+        return snapshot(Plans.CUSTOM, work);
+    }
+
+    <T extends @Nullable Object> T snapshot(Plans plans, Work<T> work) {
+        return read(session -> within(session.openedBy(plans.opening), reading -> {
             var result = work.with(reading);
             reading.update("COMMIT");
             return result;
@@ -144,7 +161,7 @@ final class Database implements AutoCloseable {
 
     /** Like {@link #snapshot(Work)}, and tells by how much the result of a query has grown meanwhile, without a further round trip. */
     <T> T snapshot(Work<T> work, String counter, LongConsumer growth) {
-        return read(session -> within(session.openedBy(READING), reading -> {
+        return read(session -> within(session.openedBy(Plans.CUSTOM.opening), reading -> {
             long before = reading.query(counter, row -> row.getLong(1)).getFirst();
             var result = work.with(reading);
             growth.accept(

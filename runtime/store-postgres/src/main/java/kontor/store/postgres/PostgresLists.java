@@ -106,7 +106,7 @@ final class PostgresLists implements ListRows {
 
         @Override
         public <T> CompletionStage<T> search(Search<T, SQLException> search) {
-            return reads.snapshot(session -> search.in(new PostgresSubjects(session)));
+            return reads.snapshot(Database.Plans.GENERIC, session -> search.in(new PostgresSubjects(session)));
         }
     }
 

@@ -15,7 +15,10 @@ import kontor.kernel.run.RunState;
 import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the index of subjects in a snapshot. Lateral subqueries with a limit leave the planner no other order of joins. */
+/**
+ * Reads the index of subjects in a snapshot. Lateral subqueries with a limit leave the planner no other order of joins. Sorting is off, or
+ * the planner would read and sort all entries of a key that it takes to be rare.
+ */
 record PostgresSubjects(Session session) implements SubjectRows<SQLException> {
     private static final String ITS_MESSAGE =
             ") r, LATERAL (SELECT position FROM {schema}.message WHERE id = r.message AND source = r.source LIMIT 1) m";
@@ -30,7 +33,7 @@ record PostgresSubjects(Session session) implements SubjectRows<SQLException> {
 
     @Override
     public List<String> holders(String type) throws SQLException {
-        return inOrder(new Sql("""
+        return session.ordered(new Sql("""
                 WITH RECURSIVE found(h) AS ((SELECT holders FROM {schema}.message WHERE type = ? ORDER BY holders LIMIT 1) UNION ALL
                   SELECT (SELECT holders FROM {schema}.message WHERE type = ? AND holders > h ORDER BY holders LIMIT 1)
                   FROM found WHERE h IS NOT NULL)
@@ -44,7 +47,7 @@ record PostgresSubjects(Session session) implements SubjectRows<SQLException> {
         var first = Sql.of("position + 0" + direction + " LIMIT ", Sql.value(limit), ") m");
         var block = "position / " + AddedIndex.BLOCK;
         var each = ") u(k), LATERAL (SELECT position FROM {schema}.message WHERE ";
-        return inOrder(
+        return session.ordered(
                 Sql.of(
                         "SELECT position FROM unnest(",
                         array(selection.keys()),
@@ -67,12 +70,6 @@ record PostgresSubjects(Session session) implements SubjectRows<SQLException> {
                 row -> row.getLong(1));
     }
 
-    // The planner would read and sort all entries of a key that it takes to be rare. Later reads of the snapshot must
-    // sort.
-    private <T> List<T> inOrder(Sql sql, Session.Reader<T> reader) throws SQLException {
-        return session.indexed(Sql.of("SET LOCAL enable_sort = off;", sql, ";SET LOCAL enable_sort = on"), reader);
-    }
-
     @Override
     public long floor(Scan scan) throws SQLException {
         return MessageReads.floor(session, scan);
@@ -86,7 +83,7 @@ record PostgresSubjects(Session session) implements SubjectRows<SQLException> {
                 " m WHERE TRUE",
                 Sql.and("accepted >= ", scan.since() == null ? null : Times.of(scan.since())),
                 Sql.and("type = ", scan.type()));
-        return MessageReads.forScan(session, scan, inOrder(sql, MessageReads::found));
+        return MessageReads.forScan(session, scan, session.ordered(sql, MessageReads::found));
     }
 
     @Override
@@ -94,7 +91,7 @@ record PostgresSubjects(Session session) implements SubjectRows<SQLException> {
             throws SQLException {
         var runs = new Unnest("position bigint, id text");
         var sql = Sql.of("SELECT m.position, runs FROM ", at("message", positions), " m");
-        Session.asMap(inOrder(sql, row -> Map.entry(row.getLong(1), MessageReads.runIds(row, 2))))
+        Session.asMap(session.ordered(sql, row -> Map.entry(row.getLong(1), MessageReads.runIds(row, 2))))
                 .forEach((position, ids) -> ids.forEach(id -> runs.add(position, id)));
         return places(
                 "(SELECT * FROM ",
@@ -103,12 +100,13 @@ record PostgresSubjects(Session session) implements SubjectRows<SQLException> {
                 matching(state, rule));
     }
 
-    // With ties, because all runs of a page that is not indexed may be for the row.
+    // With ties, because all runs of a page that is not indexed may be for the row. Only this query must sort.
     @Override
     public List<RunPlace> runsOfRow(String row, long before, @Nullable RunState state, @Nullable String rule, int limit)
             throws SQLException {
         return session.indexed(
                 Sql.of(
+                        "SET LOCAL enable_sort = on;",
                         "SELECT * FROM (SELECT m.position AS page, r.position, dense_rank() OVER (ORDER BY m.position DESC) AS n"
                                 + " FROM (SELECT * FROM {schema}.run WHERE is_row AND row_key = ANY(",
                         array(List.of(SubjectKeys.first(row), SubjectKeys.UNKNOWN)),
@@ -132,7 +130,7 @@ record PostgresSubjects(Session session) implements SubjectRows<SQLException> {
 
     @Override
     public Map<Long, RunRecord> runs(List<Long> positions) throws SQLException {
-        return Session.asMap(inOrder(
+        return Session.asMap(session.ordered(
                 Sql.of("SELECT r.position, " + RunReads.RUN + " FROM ", at("run", positions), " r"),
                 row -> Map.entry(row.getLong(1), PackedBodies.run(row, 2))));
     }

@@ -47,10 +47,14 @@ final class Reads {
         return timed(() -> database.read(work));
     }
 
-    /** See {@link Database#snapshot}. The result does not wait for the end of the transaction, which has written nothing. */
     <T> CompletionStage<T> snapshot(Database.Work<T> work) {
+        return snapshot(Database.Plans.CUSTOM, work);
+    }
+
+    /** See {@link Database#snapshot}. The result does not wait for the end of the transaction, which has written nothing. */
+    <T> CompletionStage<T> snapshot(Database.Plans plans, Database.Work<T> work) {
         var read = new CompletableFuture<T>();
-        var ended = Database.async(() -> timed(() -> database.snapshot(session -> {
+        var ended = Database.async(() -> timed(() -> database.snapshot(plans, session -> {
             var result = work.with(session);
             // What follows may block, which it must not do with this connection.
             Thread.startVirtualThread(() -> read.complete(result));

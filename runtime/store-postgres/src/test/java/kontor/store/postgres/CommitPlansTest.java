@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import kontor.kernel.backend.ListRows.MessageScan;
+import kontor.kernel.backend.SubjectRows.Selection;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.entity.Tombstone;
@@ -222,11 +223,41 @@ final class CommitPlansTest {
             assertThat(subjects.runs(List.of(runs.getFirst().run()))).hasSize(1);
             assertThat(subjects.messages(positions, new MessageScan(asked.type(), at(0), 0, false, true)))
                     .hasSize(1);
-            var passedOver = "SELECT relname || ': ' || pg_stat_get_xact_blocks_fetched(oid) FROM pg_class"
-                    + " WHERE relnamespace = '{schema}'::regnamespace AND pg_stat_get_xact_blocks_fetched(oid) > ?";
-            assertThat(session.<String>query(passedOver, row -> row.getString(1), MOST_VISITS))
-                    .isEmpty();
+            assertThat(passedOver(session)).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWaitFindsItsMessagesWithPlansThatKnowNoParameter(Statistics statistics) {
+        try (var store = Schemas.open(settings, THING);
+                var database = new Database(settings, "reads", 1)) {
+            await(store.own(SHARD));
+            grow(statistics);
+            var asked = message("asked", "s", 1);
+            write(store, new ShardEvent.Accepted(asked, List.of()));
+            var scan = new MessageScan(asked.type(), at(0), 0, false, false);
+            var selection = new Selection(List.of(SubjectKeys.of("s", asked.type())), List.of("s"), List.of("rare"));
+
+            List<String> passedOver = database.snapshot(Database.Plans.GENERIC, session -> {
+                var subjects = new PostgresSubjects(session);
+                assertThat(subjects.holders(asked.type())).contains("id");
+                assertThat(subjects.messages(subjects.positions(selection, scan, 32), scan))
+                        .hasSize(1);
+                assertThat(subjects.floor(new MessageScan(asked.type(), at(100_000), 0, false, false)))
+                        .isEqualTo(Long.MAX_VALUE);
+                return passedOver(session);
+            });
+
+            assertThat(passedOver).isEmpty();
+        }
+    }
+
+    /** Returns the tables and indexes of which the session's transaction has read many pages. */
+    private static List<String> passedOver(Session session) throws SQLException {
+        var sql = "SELECT relname || ': ' || pg_stat_get_xact_blocks_fetched(oid) FROM pg_class"
+                + " WHERE relnamespace = '{schema}'::regnamespace AND pg_stat_get_xact_blocks_fetched(oid) > ?";
+        return session.query(sql, row -> row.getString(1), MOST_VISITS);
     }
 
     // The driver prepares a statement after some uses, and may then send it in another way.
