@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param run the run at the time when this object was created
  * @param message the message that triggered the rule; for a row of an {@code each}, the outermost parent's
  * @param place the run's own span
- * @param trigger the message, or the page that the run is a row of
+ * @param above the parent span
  */
-public record RunTrace(RunRecord run, Message message, TraceContext place, Message trigger) {
+public record RunTrace(RunRecord run, Message message, TraceContext place, String above) {
     /**
      * Returns the part of a run in its message's trace.
      *
@@ -32,17 +32,13 @@ public record RunTrace(RunRecord run, Message message, TraceContext place, Messa
      */
     public static RunTrace of(RunRecord run, Message message, Predicate<String> samples) {
         var root = root(message);
-        var place = TraceContext.above(root, samples).at(TraceContext.spanOfRun(run.id()));
-        return new RunTrace(run, root, place, message);
-    }
-
-    /** Returns the parent span. */
-    public String above() {
-        return trigger == message
+        var above = root == message
                 ? TraceContext.spanOf(message)
                 : TraceContext.spanOfStep(
-                        trigger.data().path("parent").asText(),
-                        trigger.data().path("step").asInt());
+                        message.data().path("parent").asText(),
+                        message.data().path("step").asInt());
+        var place = TraceContext.above(root, samples).at(TraceContext.spanOfRun(run.id()));
+        return new RunTrace(run, root, place, above);
     }
 
     /** Returns the message itself or, for a page of an {@code each}, the outermost parent's message. */
@@ -81,7 +77,7 @@ public record RunTrace(RunRecord run, Message message, TraceContext place, Messa
         attributes.put("kontor.attempts", Integer.toString(ended.attempts()));
         var error = ended.error();
         var failed = ended.state() == RunState.FAILED && error != null ? error.code() : null;
-        return new Span(place, above(), "run " + run.rule(), Kind.INTERNAL, run.startedAt(), until, attributes, failed);
+        return new Span(place, above, "run " + run.rule(), Kind.INTERNAL, run.startedAt(), until, attributes, failed);
     }
 
     /** Returns the span of an attempt that has ended or given up its thread. */
