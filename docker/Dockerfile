@@ -4,7 +4,7 @@
 #   docker build -f docker/Dockerfile -t kontor-examples .            the same with the example businesses
 
 # Maven and a JDK 25 to build with; a Debian (glibc: SQLite and the embedding model are native libraries) to run on.
-ARG BUILD_IMAGE=maven:3.9-eclipse-temurin-25
+ARG BUILD_IMAGE=maven:3.10-eclipse-temurin-25
 ARG BASE_IMAGE=debian:trixie-slim
 
 # --- the installation as in the archive, and a Java runtime without the tools of a JDK

@@ -8,7 +8,7 @@ conda_package() {
         java17) echo openjdk=17.0.18 ;;
         rclone) echo rclone=1.73.3 ;;
         gradle) echo gradle=9.3.1 ;;
-        npm) echo nodejs=22.22.3 ;;
+        npm) echo nodejs=26.10.0 ;;
         python3) echo python=3.12.15 ;;
         shellcheck) echo shellcheck=0.11.0 ;;
         gcc) echo gcc=14.3.0 ;;
@@ -50,7 +50,7 @@ tool_advice() {
         *:postgresql) echo "put the programs of PostgreSQL 15 on the PATH: https://www.postgresql.org/download" ;;
         *:rclone) echo "put rclone 1.70 or newer on the PATH: https://rclone.org/install" ;;
         *:gradle) echo "put the bin folder of Gradle 9.1 or newer on the PATH: https://gradle.org/install" ;;
-        *:npm) echo "put Node.js 20 or newer, with npm, on the PATH: https://nodejs.org/en/download" ;;
+        *:npm) echo "put Node.js 26 or newer, with npm, on the PATH: https://nodejs.org/en/download" ;;
         *:promtool) echo "put Prometheus' promtool on the PATH: https://prometheus.io/download" ;;
         debian:java17) echo "sudo apt-get install openjdk-17-jre-headless" ;;
         debian:gcc) echo "sudo apt-get install gcc libc6-dev" ;;

@@ -65,7 +65,7 @@ tool_works() {
         java17) grep '^JAVA_VERSION="17[."]' "${2%/bin/java}/release" ;;
         rclone) [[ "$("$2" serve s3 --help)" == *--auth-key* ]] ;;
         gradle) printf '%s\n' "$(dirname "$(readlink -f "$2")")"/../{,libexec/}lib/gradle-core-*.jar | grep -E 'core-(9\.[1-9]|[1-9][0-9]\.)' ;;
-        npm) [[ "$("$2" --version)" == v[2-9][0-9].* && -x "${2%/*}/npm" ]] ;;
+        npm) [[ "$("$2" --version)" =~ ^v(2[6-9]|[3-9][0-9])\. && -x "${2%/*}/npm" ]] ;;
         python3) "$2" -c 'import json, urllib.request' ;;
         # Debian's gcc can be installed without the C library's headers.
         gcc) "$2" -E - <<<'#include <dlfcn.h>' ;;

@@ -43,7 +43,8 @@ class TypeScriptClientTest {
         assertThat(guide).isNotEmpty();
         Files.write(project.resolve("guide.tsx"), guide);
         Files.copy(Path.of("../../business-examples/shop/page/shop.js"), project.resolve("shop.js"));
-        node(Map.of(), "node_modules/.bin/tsc");
+        // The package named typescript is the last version that typescript-eslint accepts.
+        node(Map.of(), "node_modules/typescript-7/bin/tsc");
         // The programs use the scripts as they were generated, instead of the compiler's copies.
         Files.move(project.resolve("built/kontor-client"), project.resolve("built/compiled"));
         Files.createSymbolicLink(project.resolve("built/kontor-client"), project.resolve("kontor-client"));
