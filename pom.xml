@@ -101,67 +101,69 @@
     <cassandra-driver.version>4.19.4</cassandra-driver.version>
     <!-- The server that tests start. -->
     <cassandra.version>5.0.9</cassandra.version>
-    <aws.version>2.59.7</aws.version>
-    <bucket4j.version>8.19.0</bucket4j.version>
+    <aws.version>2.61.10</aws.version>
+    <bucket4j.version>8.24.0</bucket4j.version>
     <assertj.version>3.27.7</assertj.version>
     <commons-codec.version>1.23.0</commons-codec.version>
     <commons-collections.version>4.6.0</commons-collections.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <errorprone.version>2.52.0</errorprone.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
-    <fastexcel.version>0.20.2</fastexcel.version>
-    <greenmail.version>2.1.9</greenmail.version>
-    <gson.version>2.14.0</gson.version>
-    <h2.version>2.3.232</h2.version>
-    <mariadb.version>3.5.8</mariadb.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
+    <fastexcel.version>0.20.4</fastexcel.version>
+    <greenmail.version>2.1.19</greenmail.version>
+    <gson.version>2.15.0</gson.version>
+    <h2.version>2.6.260</h2.version>
+    <mariadb.version>4.0.0</mariadb.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <helidon.version>4.5.0</helidon.version>
     <hikari.version>7.1.0</hikari.version>
     <icu4j.version>79.1</icu4j.version>
-    <jackson.version>2.23.0</jackson.version>
-    <japicmp.version>0.26.5</japicmp.version>
-    <javapoet.version>0.22.0</javapoet.version>
+    <jackson.version>2.23.1</jackson.version>
+    <japicmp.version>1.1.0</japicmp.version>
+    <javapoet.version>0.23.0</javapoet.version>
     <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <kubernetes-client-api.version>27.0.0</kubernetes-client-api.version>
-    <langchain4j.version>1.19.0</langchain4j.version>
-    <langchain4j-embeddings.version>1.19.0-beta29</langchain4j-embeddings.version>
+    <kubernetes-client-api.version>27.0.1</kubernetes-client-api.version>
+    <langchain4j.version>1.24.0</langchain4j.version>
+    <langchain4j-embeddings.version>1.20.0-beta30</langchain4j-embeddings.version>
     <log4j.version>2.26.1</log4j.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <mima.version>2.4.48</mima.version>
-    <micrometer.version>1.17.3</micrometer.version>
-    <netty.version>4.1.141.Final</netty.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <okhttp.version>4.12.0</okhttp.version>
-    <palantir-java-format.version>2.101.0</palantir-java-format.version>
-    <pebble.version>4.1.2</pebble.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <!-- The line that Cassandra's driver is built with. -->
+    <netty.version>4.1.142.Final</netty.version>
+    <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <okhttp.version>5.5.1</okhttp.version>
+    <palantir-java-format.version>2.103.0</palantir-java-format.version>
+    <pebble.version>4.2.2</pebble.version>
     <pekko.version>1.7.0</pekko.version>
     <pekko-projection.version>1.0.0</pekko-projection.version>
     <picocli.version>4.7.7</picocli.version>
-    <poi.version>6.0.0</poi.version>
+    <poi.version>6.0.1</poi.version>
     <!-- Later ones up to 10.28.0 mistake data for markup (CVE-2026-22028). -->
     <preact.version>10.26.4</preact.version>
-    <protobuf.version>4.33.6</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <scala.binary>2.13</scala.binary>
-    <slack.version>1.51.0</slack.version>
+    <slack.version>1.61.0</slack.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <spring-boot.version>4.2.1</spring-boot.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <sqlite.version>3.54.1.0</sqlite.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <tink.version>1.24.0</tink.version>
+    <!-- The approved release. It also determines the version of Stripe's API that a node calls. -->
     <stripe.version>31.1.0</stripe.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
-    <opentelemetry-proto.version>1.8.0-alpha</opentelemetry-proto.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
     <uplot.version>1.6.30</uplot.version>
-    <wiremock.version>3.13.2</wiremock.version>
-    <json-schema-validator.version>2.0.8</json-schema-validator.version>
-    <playwright.version>1.62.0</playwright.version>
+    <wiremock.version>3.13.3</wiremock.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
+    <playwright.version>1.66.1</playwright.version>
   </properties>
 
   <dependencyManagement>
@@ -351,7 +353,7 @@
       </dependency>
       <dependency>
         <groupId>com.squareup.okhttp3</groupId>
-        <artifactId>okhttp</artifactId>
+        <artifactId>okhttp-jvm</artifactId>
         <version>${okhttp.version}</version>
       </dependency>
       <dependency>
@@ -616,6 +618,13 @@
         <groupId>com.slack.api</groupId>
         <artifactId>slack-api-client</artifactId>
         <version>${slack.version}</version>
+        <exclusions>
+          <!-- OkHttp 4, whose classes are in okhttp-jvm since version 5. -->
+          <exclusion>
+            <groupId>com.squareup.okhttp3</groupId>
+            <artifactId>okhttp</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.zaxxer</groupId>
@@ -815,7 +824,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.2.0</version>
+          <version>3.3.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -830,7 +839,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
           <configuration>
             <showWarnings>true</showWarnings>
           </configuration>
@@ -838,7 +847,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.0</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${kontor.test.flags}</argLine>
             <properties>
@@ -849,7 +858,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.0</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${kontor.test.flags}</argLine>
             <properties>
@@ -870,7 +879,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -890,7 +899,7 @@
           <!-- For those artifacts whose documentation an author wants to see in the editor. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>
@@ -924,6 +933,27 @@
     </pluginManagement>
 
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Kontor is built with Maven 3.10 or newer, and this is Maven ${maven.version}. Install it from https://maven.apache.org/download.cgi.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>

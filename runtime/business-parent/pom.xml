@@ -29,7 +29,7 @@
     <!-- True for a jar without its libraries: a module that another one depends on, or one that is shaded. -->
     <kontor.libraries.skip>false</kontor.libraries.skip>
     <!-- The Jackson of the test kit. -->
-    <kontor.jackson.version>2.23.0</kontor.jackson.version>
+    <kontor.jackson.version>2.23.1</kontor.jackson.version>
   </properties>
 
   <dependencies>
@@ -65,7 +65,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
           <configuration>
             <annotationProcessorPaths>
               <!-- Writes $. -->
@@ -80,7 +80,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.0</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- Tests have one class path, on which an older Jackson of the business would displace the test kit's. -->
             <classpathDependencyExcludes>
@@ -194,7 +194,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-toolchains-plugin</artifactId>
-            <version>3.2.0</version>
+            <version>3.3.0</version>
             <executions>
               <execution>
                 <goals>

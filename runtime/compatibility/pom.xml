@@ -49,7 +49,7 @@
     <dependency>
       <groupId>org.tukaani</groupId>
       <artifactId>xz</artifactId>
-      <version>1.12</version>
+      <version>1.13</version>
       <scope>test</scope>
     </dependency>
     <!-- Named so that they are built first. ExamplesUpgradeTest loads their jars, whose classes must not be on the class path. -->

@@ -36,10 +36,10 @@
       <groupId>com.slack.api</groupId>
       <artifactId>slack-api-client</artifactId>
     </dependency>
-    <!-- Slack's client brings it, too; fetch and Shippo use it themselves. -->
+    <!-- For Slack's client, too. -->
     <dependency>
       <groupId>com.squareup.okhttp3</groupId>
-      <artifactId>okhttp</artifactId>
+      <artifactId>okhttp-jvm</artifactId>
     </dependency>
     <dependency>
       <groupId>com.standardwebhooks</groupId>

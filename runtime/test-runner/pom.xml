@@ -39,7 +39,7 @@
       <!-- Interprets the patterns of -Dtest exactly as Maven does. -->
       <groupId>org.apache.maven.surefire</groupId>
       <artifactId>surefire-api</artifactId>
-      <version>3.6.0</version>
+      <version>3.7.0</version>
     </dependency>
   </dependencies>
 </project>

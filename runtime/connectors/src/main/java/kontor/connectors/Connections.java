@@ -34,9 +34,11 @@ public final class Connections {
     /** Returns the builder, set up in this way. */
     public static OkHttpClient.Builder careful(OkHttpClient.Builder builder) {
         return builder.connectionPool(new ConnectionPool(MOST_IDLE, IDLE_MINUTES, TimeUnit.MINUTES))
+                // Racing the addresses would take a platform thread for each connection that is being opened.
+                .fastFallback(false)
                 .socketFactory(new ChannelSockets())
-                .eventListenerFactory(_ -> new IdleCheck())
-                .addInterceptor(Connections::once);
+                .addInterceptor(Connections::once)
+                .addInterceptor(Connections::onAnOpenConnection);
     }
 
     private static Response once(Interceptor.Chain chain) throws IOException {
@@ -52,9 +54,32 @@ public final class Connections {
                 .build());
     }
 
-    /** Closes a pooled connection that the other side has given up. OkHttp then takes another, before it writes anything. */
+    // Each repetition has closed a connection of the pool, so they come to an end.
+    private static Response onAnOpenConnection(Interceptor.Chain chain) throws IOException {
+        var check = new IdleCheck();
+        chain.call().addEventListener(check);
+        while (true) {
+            try {
+                return chain.proceed(chain.request());
+            } catch (IOException e) {
+                if (!check.hasClosed || check.hasWritten) {
+                    throw e;
+                }
+                check.hasClosed = false;
+            }
+        }
+    }
+
+    /** Closes a pooled connection that the other side has given up, so that the call fails before it writes anything. */
     private static final class IdleCheck extends EventListener {
         private boolean isNew;
+        private boolean hasClosed;
+        private boolean hasWritten;
+
+        @Override
+        public void requestHeadersStart(Call call) {
+            hasWritten = true;
+        }
 
         @Override
         public void connectStart(Call call, InetSocketAddress address, Proxy proxy) {
@@ -67,7 +92,9 @@ public final class Connections {
             var isPooledHttp1 = !isNew
                     && (connection.protocol() == Protocol.HTTP_1_1 || connection.protocol() == Protocol.HTTP_1_0);
             isNew = false;
-            if (isPooledHttp1 && !isSilent(connection.socket())) {
+            // What follows a written request is a redirect without a body, which OkHttp repeats by itself.
+            if (isPooledHttp1 && !hasWritten && !isSilent(connection.socket())) {
+                hasClosed = true;
                 close(connection.socket());
             }
         }

@@ -57,7 +57,7 @@ class SlackConnectorTest {
         SLACK.verify(postRequestedFor(urlPathEqualTo(METHOD))
                 .withHeader("Authorization", equalTo("Bearer xoxb-secret"))
                 .withRequestBody(containing("channel=sales"))
-                .withRequestBody(containing("text=New%20trial%3A%20%26lt%3B%21channel%26gt%3B%20%26amp%3B%20co"))
+                .withFormParam("text", equalTo("New trial: &lt;!channel&gt; &amp; co"))
                 .withRequestBody(containing("kontor_delivery"))
                 .withRequestBody(containing("d1")));
     }

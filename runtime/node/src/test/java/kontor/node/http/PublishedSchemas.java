@@ -2,6 +2,7 @@ package kontor.node.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import java.util.List;
@@ -52,7 +53,11 @@ final class PublishedSchemas {
         unchecked.remove(kind(ref));
         var schema = Json.object().put("$ref", ref);
         schema.putObject("components").set("schemas", document.at("/components/schemas"));
-        return registry.getSchema(schema).validate(reply).stream()
+        // As text, because the validator's trees are those of Jackson 3.
+        return registry
+                .getSchema(schema.toString(), InputFormat.JSON)
+                .validate(reply.toString(), InputFormat.JSON)
+                .stream()
                 .map(String::valueOf)
                 .toList();
     }
