@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import kontor.testkit.FreePorts;
 import kontor.testkit.tools.TestTools;
 
-/** A real MariaDB on a free loopback port, without accounts. It ends with the process that started it. */
+/** A real MariaDB on a free loopback port, without accounts or TLS. It ends with the process that started it. */
 public final class MariaDbServer implements AutoCloseable {
     private static final String WATCHED = """
             mkdir data
@@ -47,14 +47,14 @@ public final class MariaDbServer implements AutoCloseable {
     }
 
     private boolean createDatabase() throws SQLException {
-        try (var connection = DriverManager.getConnection("jdbc:mariadb://127.0.0.1:" + port + "/");
+        try (var connection = DriverManager.getConnection("jdbc:mariadb://127.0.0.1:" + port + "/?sslMode=disable");
                 var statement = connection.createStatement()) {
             return !statement.execute("create database books character set utf8mb4");
         }
     }
 
     public String url() {
-        return "jdbc:mariadb://127.0.0.1:" + port + "/books?allowMultiQueries=true";
+        return "jdbc:mariadb://127.0.0.1:" + port + "/books?sslMode=disable&allowMultiQueries=true";
     }
 
     @Override
