@@ -6,6 +6,7 @@ import dev.dbos.transact.DBOS;
 import dev.dbos.transact.config.DBOSConfig;
 import dev.dbos.transact.context.WorkflowOptions;
 import io.javalin.Javalin;
+import io.javalin.config.RoutesConfig;
 import java.sql.SQLException;
 import java.util.Map;
 import javax.sql.DataSource;
@@ -42,10 +43,15 @@ public final class Main {
         var orders = OrderWorkflow.register(dbos, pool);
         dbos.launch();
         Javalin.create(javalin -> {
-                    javalin.useVirtualThreads = true;
-                    javalin.showJavalinBanner = false;
+                    javalin.concurrency.useVirtualThreads = true;
+                    javalin.startup.showJavalinBanner = false;
+                    addRoutes(javalin.routes, dbos, pool, accounts, orders);
                 })
-                .post("/track/{id}", call -> call.result(Long.toString(accounts.track(call.pathParam("id"), 1))))
+                .start("127.0.0.1", Integer.parseInt(arguments[0]));
+    }
+
+    private static void addRoutes(RoutesConfig routes, DBOS dbos, DataSource pool, Accounts accounts, Orders orders) {
+        routes.post("/track/{id}", call -> call.result(Long.toString(accounts.track(call.pathParam("id"), 1))))
                 .post("/signup/{id}", call -> {
                     var id = call.pathParam("id");
                     accounts.signup(id, id + "@example.com", "pro");
@@ -62,8 +68,7 @@ public final class Main {
                 .get("/metrics", call -> call.result(ask(pool, COMMITS)))
                 .get(
                         "/settings",
-                        call -> call.result(ask(pool, SETTINGS) + ", pool of " + CONNECTIONS + " beside DBOS's"))
-                .start("127.0.0.1", Integer.parseInt(arguments[0]));
+                        call -> call.result(ask(pool, SETTINGS) + ", pool of " + CONNECTIONS + " beside DBOS's"));
     }
 
     private static String place(Orders orders, Orders.Placed order) throws SQLException {

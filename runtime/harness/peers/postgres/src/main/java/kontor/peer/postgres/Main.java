@@ -3,6 +3,7 @@ package kontor.peer.postgres;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.javalin.Javalin;
+import io.javalin.config.RoutesConfig;
 import java.sql.SQLException;
 
 /** Javalin on virtual threads, HikariCP and PostgreSQL. Arguments: the program's port, and the database's. */
@@ -25,10 +26,16 @@ public final class Main {
         var statistics = new Statistics(pool);
         Thread.ofVirtual().start(accounts::sendMails);
         Javalin.create(javalin -> {
-                    javalin.useVirtualThreads = true;
-                    javalin.showJavalinBanner = false;
+                    javalin.concurrency.useVirtualThreads = true;
+                    javalin.startup.showJavalinBanner = false;
+                    addRoutes(javalin.routes, accounts, signups, wallets, statistics);
                 })
-                .post(
+                .start("127.0.0.1", Integer.parseInt(arguments[0]));
+    }
+
+    private static void addRoutes(
+            RoutesConfig routes, Accounts accounts, Signups signups, Wallets wallets, Statistics statistics) {
+        routes.post(
                         "/track/{id}",
                         call -> call.result(Long.toString(accounts.track(call.pathParam("id"), call.body()))))
                 .post("/signup/{id}", call -> accounts.signup(call.pathParam("id"), call.body()))
@@ -42,7 +49,6 @@ public final class Main {
                                 .ifPresentOrElse(left -> call.result(Long.toString(left)), () -> call.status(409)))
                 .get("/count/{what}", call -> call.result(statistics.count(call.pathParam("what"))))
                 .get("/metrics", call -> call.result(statistics.metrics()))
-                .get("/settings", call -> call.result(statistics.settings()))
-                .start("127.0.0.1", Integer.parseInt(arguments[0]));
+                .get("/settings", call -> call.result(statistics.settings()));
     }
 }

@@ -35,20 +35,21 @@ public final class Main {
 
     public static void main(String[] arguments) {
         var main = new Main(arguments[1]);
-        var routes = Javalin.create(javalin -> {
-                    javalin.useVirtualThreads = true;
-                    javalin.showJavalinBanner = false;
-                })
-                .post("/track/{id}", call -> call.result(Long.toString(main.increment(call.pathParam("id")))))
-                .get("/usage", call -> call.result(Long.toString(main.total())));
         var workers = main.workers();
-        var worker = workers.getWorker(TASK_QUEUE);
-        if (arguments.length > 2) {
-            var kind = Order.Activities.valueOf(System.getenv("ACTIVITIES"));
-            new OrderRoutes(main.client, new OrderEffects(arguments[2]), kind).add(worker, routes);
-        }
+        var server = Javalin.create(javalin -> {
+            javalin.concurrency.useVirtualThreads = true;
+            javalin.startup.showJavalinBanner = false;
+            javalin.routes
+                    .post("/track/{id}", call -> call.result(Long.toString(main.increment(call.pathParam("id")))))
+                    .get("/usage", call -> call.result(Long.toString(main.total())));
+            if (arguments.length > 2) {
+                var kind = Order.Activities.valueOf(System.getenv("ACTIVITIES"));
+                new OrderRoutes(main.client, new OrderEffects(arguments[2]), kind)
+                        .add(workers.getWorker(TASK_QUEUE), javalin.routes);
+            }
+        });
         workers.start();
-        routes.start("127.0.0.1", Integer.parseInt(arguments[0]));
+        server.start("127.0.0.1", Integer.parseInt(arguments[0]));
     }
 
     // The timeouts are long because the benchmark saturates the machine.

@@ -1,6 +1,6 @@
 package kontor.peer.temporal;
 
-import io.javalin.Javalin;
+import io.javalin.config.RoutesConfig;
 import io.temporal.api.enums.v1.WorkflowIdReusePolicy;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;
@@ -9,10 +9,10 @@ import java.time.Duration;
 
 /** Starts and signals orders. The worker is in this process, so it gets the first task of a workflow with the start's response. */
 record OrderRoutes(WorkflowClient client, OrderEffects effects, Order.Activities kind) {
-    void add(Worker worker, Javalin javalin) {
+    void add(Worker worker, RoutesConfig routes) {
         worker.registerWorkflowImplementationTypes(OrderWorkflow.class);
         worker.registerActivitiesImplementations(effects);
-        javalin.post("/orders/{id}", call -> call.result(place(worker, call.bodyAsClass(Order.Placed.class))))
+        routes.post("/orders/{id}", call -> call.result(place(worker, call.bodyAsClass(Order.Placed.class))))
                 .post(
                         "/orders/{id}/paid",
                         call -> client.newWorkflowStub(Order.class, call.pathParam("id"))
