@@ -19,6 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** The command line of {@code ./kontor bench}. */
 @Command(
@@ -76,6 +77,7 @@ public final class Bench implements Callable<Integer> {
     static int run(Sources sources, PrintWriter out, PrintWriter err, String... arguments) {
         return new CommandLine(new Bench(sources))
                 .setCaseInsensitiveEnumValuesAllowed(true)
+                .registerConverter(Integer.class, Bench::wholeNumber)
                 .setOut(out)
                 .setErr(err)
                 .setParameterExceptionHandler((wrong, _) -> {
@@ -84,6 +86,14 @@ public final class Bench implements Callable<Integer> {
                     return CommandLine.ExitCode.USAGE;
                 })
                 .execute(arguments);
+    }
+
+    private static Integer wholeNumber(String text) {
+        try {
+            return Integer.valueOf(text.strip());
+        } catch (NumberFormatException _) {
+            throw new TypeConversionException("'" + text + "' is not a whole number");
+        }
     }
 
     @Override

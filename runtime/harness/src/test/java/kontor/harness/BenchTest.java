@@ -31,6 +31,10 @@ class BenchTest {
             track --commit-latency 5 | with --store postgres or a peer on PostgreSQL
             saga --network-latency 0 | with --store postgres or a peer on PostgreSQL
             saga --store postgres --network-latency=-1 | expected 0 or more
+            saga --store postgres --network-latency 0.5 | is not a whole number
+            soak --load saturation,single | soak takes one load
+            soak --load single      | soak takes one load
+            track --plots pom.xml   | expected a folder
             failover --nodes 1      | failover needs two nodes or more
             """)
     void wrongUsageIsExplainedBeforeAnythingStarts(String arguments, String explanation) {
@@ -38,6 +42,13 @@ class BenchTest {
 
         assertThat(command.exitCode()).isEqualTo(2);
         assertThat(command.err()).contains(explanation);
+    }
+
+    @Test
+    void aListOfNumbersMayHaveSpaces() {
+        var command = Command.run("saga", "--store=postgres", "--network-latency", "0, -1");
+
+        assertThat(command.err()).contains("--network-latency is [0, -1]");
     }
 
     @Test

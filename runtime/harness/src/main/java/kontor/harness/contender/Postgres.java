@@ -24,6 +24,9 @@ import kontor.testkit.FreePorts;
  * and only {@code dbos} has the saga.
  */
 public final class Postgres implements Bank {
+    /** With a distant server, DBOS's rate depends on its connections. Two such pools fit into the server's limit of 100. */
+    private static final String TUNED_POOL_SIZE = "40";
+
     private final String name;
     private final PeerProgram project;
     private final PostgresProcess server;
@@ -37,14 +40,16 @@ public final class Postgres implements Bank {
     }
 
     /** Creates a database in a folder, and starts server and program. */
-    public Postgres(Sources sources, String name, Path folder, Network.Route route) {
-        this.name = name;
-        project = new PeerProgram(sources.peer(name));
+    public Postgres(Sources sources, String peer, Path folder, Network.Route route, boolean tuned) {
+        name = tuned ? peer + "-tuned" : peer;
+        project = new PeerProgram(sources.peer(peer));
         server = new PostgresProcess(folder, route);
         program = project.start(
                 folder,
                 List.of(http.address().getPort(), server.network().port()),
-                Map.of("PGPASSWORD", server.password));
+                tuned
+                        ? Map.of("PGPASSWORD", server.password, "POOL_SIZE", TUNED_POOL_SIZE)
+                        : Map.of("PGPASSWORD", server.password));
         program.awaitReady(() -> http.answers("/settings"));
     }
 

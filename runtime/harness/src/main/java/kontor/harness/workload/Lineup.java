@@ -90,7 +90,7 @@ final class Lineup implements AutoCloseable {
     /** Starts the peers that were asked for. */
     void peers() {
         if (session.options.peers.contains(Options.Peer.POSTGRES)) {
-            add(new Postgres(session.sources, "postgres", folder("postgres"), session.options.route()));
+            add(new Postgres(session.sources, "postgres", folder("postgres"), session.options.route(), false));
         }
         if (session.options.peers.contains(Options.Peer.RESTATE)) {
             add(new Restate(session.sources, folder("restate"), false));
@@ -103,7 +103,8 @@ final class Lineup implements AutoCloseable {
             programs.forEach(program -> add(new Temporal(session.sources, folder("temporal"), program)));
         }
         if (session.options.peers.contains(Options.Peer.DBOS)) {
-            add(new Postgres(session.sources, "dbos", folder("dbos"), session.options.route()));
+            add(new Postgres(session.sources, "dbos", folder("dbos"), session.options.route(), false));
+            add(new Postgres(session.sources, "dbos", folder("dbos-tuned"), session.options.route(), true));
         }
     }
 

@@ -1,6 +1,7 @@
 package kontor.harness.workload;
 
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +62,7 @@ public final class Options {
             split = ",",
             paramLabel = "PEER",
             description =
-                    "The systems to compare with: postgres, restate (default and tuned settings), dbos or temporal (its development server).")
+                    "The systems to compare with: postgres, restate and dbos (each with default and tuned settings), or temporal (its development server).")
     List<Peer> peers = List.of();
 
     @Option(
@@ -75,8 +76,8 @@ public final class Options {
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "The number of rounds per system. The default is 3, but 1 for sleep-1m, each-1m, import and"
-                    + " gate, and 60 for soak.")
+            description = "The number of rounds per system. The default is 3, but 1 for sleep-1m, each-1m, import,"
+                    + " gate and renewals, and 60 for soak.")
     @Nullable
     Integer rounds;
 
@@ -100,16 +101,18 @@ public final class Options {
             names = "--commit-latency",
             split = ",",
             paramLabel = "MS",
-            description = "The milliseconds that each commit of PostgreSQL waits for a synchronous standby, such as"
-                    + " 0,5. Several values alternate.")
+            description =
+                    "The whole milliseconds that each commit of PostgreSQL waits for a synchronous standby, such as"
+                            + " 0,5. Several values alternate.")
     List<Integer> commitLatencies = List.of(0);
 
     @Option(
             names = "--network-latency",
             split = ",",
             paramLabel = "MS",
-            description = "The milliseconds in each direction between a system and its PostgreSQL, such as 0,1. Several"
-                    + " values alternate. The relay that adds them also counts the round trips.")
+            description =
+                    "The whole milliseconds in each direction between a system and its PostgreSQL, such as 0,1. Several"
+                            + " values alternate. The relay that adds them also counts the round trips.")
     List<Integer> networkLatencies = List.of();
 
     @Option(
@@ -296,7 +299,10 @@ public final class Options {
                         withoutPostgres("--network-latency", !networkLatencies.isEmpty(), workloads),
                         unless(nodes.stream().allMatch(n -> n >= 1), "--nodes is " + nodes + "; expected 1 or more"),
                         unless(
-                                !rates.isEmpty() || !phases.contains(Phase.OPEN) || phases.contains(Phase.SATURATION),
+                                !rates.isEmpty()
+                                        || workloads.equals(List.of(Workload.SOAK))
+                                        || !phases.contains(Phase.OPEN)
+                                        || phases.contains(Phase.SATURATION),
                                 "--load open needs a rate: give --rate, or add saturation to --load"),
                         peerWithoutProgram(workloads),
                         unless(!toOwners || workloads.equals(List.of(Workload.TRACK)), "--to-owners is for track"),
@@ -322,6 +328,7 @@ public final class Options {
                         unless(
                                 !workloads.contains(Workload.SOAK) || (stores().size() == 1 && !hasSecondBuild()),
                                 "soak takes one store and one build"),
+                        soakWithSeveralLoads(workloads),
                         unless(
                                 workloads.contains(Workload.ROLLING) || (pause == USUAL_PAUSE && !upgrade),
                                 "--pause and --upgrade are for rolling"),
@@ -345,6 +352,13 @@ public final class Options {
                 !isGiven || (hasPostgres && workloads.stream().allMatch(Workload::isStream)),
                 option
                         + " is for track, hot, transfer, saga and the signups, with --store postgres or a peer on PostgreSQL");
+    }
+
+    private Optional<String> soakWithSeveralLoads(List<Workload> workloads) {
+        boolean isUsual = phases.equals(List.of(Phase.values()));
+        return unless(
+                !workloads.contains(Workload.SOAK) || isUsual || (phases.size() == 1 && !phases.contains(Phase.SINGLE)),
+                "soak takes one load: --load saturation, or open, which is its default");
     }
 
     private Optional<String> standbyUnusable(List<Workload> workloads) {
@@ -376,6 +390,9 @@ public final class Options {
                         unless(
                                 shards == null || (!stores.isEmpty() && !stores.contains(Store.EMBEDDED)),
                                 "--shards needs --store postgres or cassandra"),
+                        unless(
+                                plots == null || !Files.exists(plots) || Files.isDirectory(plots),
+                                "--plots is the file " + plots + "; expected a folder"),
                         unless(pause >= 0, "--pause is " + pause + "; expected 0 or more"),
                         unless(due == null || due > 0, "--due is " + due + "; expected more than 0"),
                         unless(connections() >= 1, "--connections is " + connections + "; expected 1 or more"),

@@ -9,12 +9,18 @@ import io.javalin.Javalin;
 import io.javalin.config.RoutesConfig;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Optional;
 import javax.sql.DataSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Javalin on virtual threads, DBOS and PostgreSQL. Arguments: the program's port, and the database's. */
+/**
+ * Javalin on virtual threads, DBOS and PostgreSQL. Arguments: the program's port, and the database's. The variable {@code POOL_SIZE}
+ * sets the size of the application's pool and of DBOS's own.
+ */
 public final class Main {
-    private static final int CONNECTIONS = 10;
+    private static final Optional<Integer> POOL_SIZE =
+            Optional.ofNullable(System.getenv("POOL_SIZE")).map(Integer::valueOf);
+    private static final int CONNECTIONS = POOL_SIZE.orElse(10);
     private static final JsonMapper JSON = new JsonMapper();
     private static final String USER = "bench";
     private static final Map<String, String> COUNTS = Map.of(
@@ -34,11 +40,11 @@ public final class Main {
         var url = "jdbc:postgresql://127.0.0.1:" + arguments[1] + "/postgres";
         var password = System.getenv("PGPASSWORD");
         var pool = pool(url, password);
-        var dbos = new DBOS(DBOSConfig.defaults("peer")
-                .withDatabaseUrl(url)
-                .withDbUser(USER)
-                .withDbPassword(password)
-                .withAppVersion("1"));
+        var config = DBOSConfig.defaults("peer").withAppVersion("1");
+        var dbos = new DBOS(
+                POOL_SIZE.isPresent()
+                        ? config.withDataSource(pool(url, password))
+                        : config.withDatabaseUrl(url).withDbUser(USER).withDbPassword(password));
         var accounts = AccountWorkflows.register(dbos, pool);
         var orders = OrderWorkflow.register(dbos, pool);
         dbos.launch();
@@ -68,7 +74,8 @@ public final class Main {
                 .get("/metrics", call -> call.result(ask(pool, COMMITS)))
                 .get(
                         "/settings",
-                        call -> call.result(ask(pool, SETTINGS) + ", pool of " + CONNECTIONS + " beside DBOS's"));
+                        call -> call.result(ask(pool, SETTINGS) + ", pool of " + CONNECTIONS + " beside DBOS's "
+                                + POOL_SIZE.map(size -> "of " + size).orElse("default one")));
     }
 
     private static String place(Orders orders, Orders.Placed order) throws SQLException {
