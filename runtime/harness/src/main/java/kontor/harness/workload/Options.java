@@ -62,7 +62,7 @@ public final class Options {
             split = ",",
             paramLabel = "PEER",
             description =
-                    "The systems to compare with: postgres, restate and dbos (each with default and tuned settings), or temporal (its development server).")
+                    "The systems to compare with: postgres, restate, dbos or temporal (its development server). Restate and DBOS run with default and with tuned settings.")
     List<Peer> peers = List.of();
 
     @Option(
@@ -328,7 +328,7 @@ public final class Options {
                         unless(
                                 !workloads.contains(Workload.SOAK) || (stores().size() == 1 && !hasSecondBuild()),
                                 "soak takes one store and one build"),
-                        soakWithSeveralLoads(workloads),
+                        soakLoadUnusable(workloads),
                         unless(
                                 workloads.contains(Workload.ROLLING) || (pause == USUAL_PAUSE && !upgrade),
                                 "--pause and --upgrade are for rolling"),
@@ -354,7 +354,7 @@ public final class Options {
                         + " is for track, hot, transfer, saga and the signups, with --store postgres or a peer on PostgreSQL");
     }
 
-    private Optional<String> soakWithSeveralLoads(List<Workload> workloads) {
+    private Optional<String> soakLoadUnusable(List<Workload> workloads) {
         boolean isUsual = phases.equals(List.of(Phase.values()));
         return unless(
                 !workloads.contains(Workload.SOAK) || isUsual || (phases.size() == 1 && !phases.contains(Phase.SINGLE)),
