@@ -75,9 +75,9 @@ public final class Bench implements Callable<Integer> {
 
     /** Returns the exit code: 0 done, 1 a check or a process has failed, 2 wrong usage. */
     static int run(Sources sources, PrintWriter out, PrintWriter err, String... arguments) {
-        return new CommandLine(new Bench(sources))
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .registerConverter(Integer.class, Bench::wholeNumber)
+        var command = new CommandLine(new Bench(sources));
+        Choice.registerAll(command);
+        return command.registerConverter(Integer.class, Bench::wholeNumber)
                 .setOut(out)
                 .setErr(err)
                 .setParameterExceptionHandler((wrong, _) -> {

@@ -16,8 +16,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BenchTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            trak                    | sleep-1m
-            track --peer oracle     | oracle
+            trak                    | signup, small-signup, api, step, sleep-1m
+            track --peer oracle     | is unknown; expected one of postgres, restate, temporal, dbos
+            track --load heavy      | is unknown; expected one of saturation, single, open
+            SLEEP_1M --peer Restate | no program for [sleep-1m]
             track --rounds 0        | expected 1 or more
             track --load open       | needs a rate
             sleep-1m --peer restate | no program for [sleep-1m]

@@ -19,6 +19,7 @@ public final class Report {
     private final boolean json;
     private final long began = System.nanoTime();
     private final Map<String, Set<String>> settings = new LinkedHashMap<>();
+    private final Map<String, Set<String>> busiestThreads = new LinkedHashMap<>();
     private final List<Check> checks = new ArrayList<>();
     private boolean passed = true;
 
@@ -42,6 +43,11 @@ public final class Report {
     public void settings(String name, String description) {
         var known = settings.computeIfAbsent(name, _ -> new LinkedHashSet<>());
         known.add(description);
+    }
+
+    /** Notes the thread of a contender that was the busiest in one round, for the last table. */
+    public void busiestThread(String contender, String thread) {
+        busiestThreads.computeIfAbsent(contender, _ -> new LinkedHashSet<>()).add(thread);
     }
 
     /** Notes the result of a check, for the next table. */
@@ -87,6 +93,8 @@ public final class Report {
         var lines = new ArrayList<List<String>>();
         lines.add(List.of("part", "version and settings"));
         settings.forEach((name, all) -> all.forEach(description -> lines.add(List.of(name, description))));
+        busiestThreads.forEach((name, threads) ->
+                lines.add(List.of(name, "busiest thread of a round: " + String.join(" or ", threads))));
         if (json) {
             for (var line : lines.subList(1, lines.size())) {
                 var object = Json.object().put("kind", "settings").put("name", line.getFirst());

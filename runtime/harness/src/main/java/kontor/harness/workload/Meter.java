@@ -49,7 +49,7 @@ final class Meter {
             double micros = busiest.seconds() * 1e6 / units;
             costs.with(Figure.BUSIEST, 100 * micros / (costs.get(Figure.CPU) - compilers))
                     .with(Figure.LIMIT, 1e6 / micros);
-            session.report.settings(contender.name(), "busiest thread: " + busiest.name());
+            session.report.busiestThread(contender.name(), busiest.name());
         });
         return costs.with(Figure.COMPILER_CPU, compilers)
                 .with(Figure.CAPACITY, contender.addresses().size() * 1e6 / inNodes);
