@@ -72,8 +72,31 @@ class ClusterChaosIT extends ClusterUnderLoad {
                 .containsOnly(401);
     }
 
+    /** The tests that make many backups come early, because each backup copies the data of all earlier tests. */
     @Test
     @Order(1)
+    @EnabledIf("makesBackups")
+    void backupsUnderLoadRefuseNobodyAndEachRestoresEveryEffectOnce() throws IOException {
+        backupsRestoreEveryEffectOnce("backup", BACKUPS, Map.of("KONTOR_CASSANDRA_KEYSPACE", "restored"));
+    }
+
+    static boolean makesBackups() {
+        return BACKUPS > 0;
+    }
+
+    @Test
+    @Order(2)
+    @Repeats({
+        "PostgresFaults#transfersKeepTheirTotalThroughAKillAndInABackup",
+        "ClusterChaosIT#nodesAreKilledInTurn",
+        "CassandraStoreContractTest"
+    })
+    void transfersKeepTheirTotalThroughAKillAndInABackup() throws IOException {
+        transfersKeepTheirTotal();
+    }
+
+    @Test
+    @Order(3)
     void nodesAreKilledInTurn() throws IOException {
         underLoad("kill", () -> {
             for (int i = 0; i < TURNS; i++) {
@@ -83,14 +106,14 @@ class ClusterChaosIT extends ClusterUnderLoad {
     }
 
     @Test
-    @Order(2)
+    @Order(4)
     @TakesMinutes
     void aNodeStandsStillForLongerThanTheTakeover() throws IOException {
         underLoad("still", () -> freeze(0));
     }
 
     @Test
-    @Order(3)
+    @Order(5)
     @Repeats({
         "PostgresFaults#aNodeIsFrozenBetweenACommitAndItsAcknowledgementAndComesBack",
         "ShardLogTest#aFencedOwnersLateEntryHasASequenceThatItDoesNotOwn",
@@ -101,14 +124,14 @@ class ClusterChaosIT extends ClusterUnderLoad {
     }
 
     @Test
-    @Order(4)
+    @Order(6)
     @TakesMinutes
     void nodesStandStillForMoments() throws IOException {
         underLoad("moments", this::freezeForMoments);
     }
 
     @Test
-    @Order(5)
+    @Order(7)
     void aNodeIsCutOffFromTheOthersButNotFromTheStore() throws IOException {
         underLoad("cut", () -> {
             cluster.cutOff(2);
@@ -123,20 +146,20 @@ class ClusterChaosIT extends ClusterUnderLoad {
     }
 
     @Test
-    @Order(6)
+    @Order(8)
     void theStoreIsGoneForAWhile() throws IOException {
         underLoad("store", () -> outage(cassandra::kill, AWAY, cassandra::start));
     }
 
     @Test
-    @Order(7)
+    @Order(9)
     @TakesMinutes
     void theStoreStandsStill() throws IOException {
         underLoad("frozen", () -> outage(cassandra::freeze, 15, cassandra::thaw));
     }
 
     @Test
-    @Order(8)
+    @Order(10)
     @Repeats({
         "ClusterChaosIT#nodesAreKilledInTurn",
         "RollingUpgradeIT#aNewNodeReplacesOneOfTheLastReleaseAndEachCoordinatesTheOther",
@@ -151,43 +174,28 @@ class ClusterChaosIT extends ClusterUnderLoad {
     }
 
     @Test
-    @Order(9)
-    @EnabledIf("makesBackups")
-    void backupsUnderLoadRefuseNobodyAndEachRestoresEveryEffectOnce() throws IOException {
-        backupsRestoreEveryEffectOnce(BACKUPS, Map.of("KONTOR_CASSANDRA_KEYSPACE", "restored"));
-    }
-
-    static boolean makesBackups() {
-        return BACKUPS > 0;
-    }
-
-    @Test
-    @Order(10)
-    @Repeats({
-        "PostgresFaults#transfersKeepTheirTotalThroughAKillAndInABackup",
-        "ClusterChaosIT#nodesAreKilledInTurn",
-        "CassandraStoreContractTest"
-    })
-    void transfersKeepTheirTotalThroughAKillAndInABackup() throws IOException {
-        transfersKeepTheirTotal();
-    }
-
-    @Test
     @Order(11)
+    @EnabledIf("makesBackups")
+    void aBackupAfterTheseFaultsRestoresEveryEffectOnce() throws IOException {
+        backupsRestoreEveryEffectOnce("late", 1, Map.of());
+    }
+
+    @Test
+    @Order(12)
     void aNodeLosesOnlyTheStore() throws IOException {
         nodeLosesTheStore(Link.SILENT);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"CUT", "SLOW"})
-    @Order(12)
+    @Order(13)
     @TakesMinutes
     void aNodesLinkToTheStoreFailsInOtherWays(Link link) throws IOException {
         nodeLosesTheStore(link);
     }
 
     @Test
-    @Order(13)
+    @Order(14)
     void allOfItIsStillThereOnceAtTheEnd() throws IOException {
         allIsStillThereOnce();
     }

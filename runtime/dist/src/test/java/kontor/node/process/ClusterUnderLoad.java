@@ -234,8 +234,8 @@ abstract class ClusterUnderLoad {
      *
      * @param emptyStore the variables that name an empty store, through which the first of several backups passes
      */
-    void backupsRestoreEveryEffectOnce(int count, Map<String, String> emptyStore) throws IOException {
-        load = new LoadDriver(clients, "backup", PER_SECOND, random.nextLong(), Patience.USUAL).start(CLIENTS);
+    void backupsRestoreEveryEffectOnce(String era, int count, Map<String, String> emptyStore) throws IOException {
+        load = new LoadDriver(clients, era, PER_SECOND, random.nextLong(), Patience.USUAL).start(CLIENTS);
         pass(CALM);
         var backups = new ClusterBackups(folder, cluster.node(0).environment(), businesses, load);
         var made = new ArrayList<ClusterBackups.Made>();

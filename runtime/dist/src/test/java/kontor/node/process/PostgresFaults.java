@@ -86,7 +86,8 @@ abstract class PostgresFaults extends ClusterUnderLoad {
     void backupsUnderLoadRefuseNobodyAndEachRestoresEveryEffectOnce() throws Exception {
         primary.execute("postgres", "CREATE DATABASE restored OWNER " + ROLE);
         var url = "postgres://%s:%s@127.0.0.1:%d/restored".formatted(ROLE, PASSWORD, primary.port());
-        backupsRestoreEveryEffectOnce(Integer.getInteger("kontor.backups", 5), Map.of("KONTOR_POSTGRES_URL", url));
+        backupsRestoreEveryEffectOnce(
+                "backup", Integer.getInteger("kontor.backups", 5), Map.of("KONTOR_POSTGRES_URL", url));
     }
 
     /** The tests that make backups come first, because each backup copies the data of all earlier tests. */
