@@ -37,6 +37,7 @@ import kontor.sdk.Business;
 import kontor.seeds.Seeded;
 import kontor.seeds.Seeds;
 import kontor.seeds.TakesMinutes;
+import kontor.subscriptions.Subscriptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,7 +93,7 @@ class ExamplesBacktestTest {
     @ParameterizedTest
     @TakesMinutes
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            saas        | money("99")                | money("109")                              | *99'      | *109'
+            saas        | eur("99")                  | eur("109")                                | *99'      | *109'
             marketplace | money("0.85")              | money("0.70")                             | *8\\.49   | *6\\.99
             shop        | order.id(), back.amount()) | order.id(), back.amount().subtract(money("2"))) | "succeeded"' '"amount" *: *29 | "succeeded"' '"amount" *: *27
             patterns    | credits.plus(5)            | credits.plus(7)                           | *5\\b     | *7\\b
@@ -107,8 +108,8 @@ class ExamplesBacktestTest {
         var text = Files.readString(EXAMPLES.resolve(example).resolve("try.sh"));
         assertThat(text).contains(expected);
         compare(
-                sources.jar(folder, Account.class),
-                sources.edit(figure, edited).jar(folder, Account.class),
+                sources.jar(folder, Account.class, Subscriptions.class),
+                sources.edit(figure, edited).jar(folder, Account.class, Subscriptions.class),
                 node -> play(text, node),
                 node -> play(text.replace(expected, expectedThen), node));
     }
@@ -118,10 +119,10 @@ class ExamplesBacktestTest {
     @Seeded
     void soDoesAnotherTaxInTheWorkshopWhoseStepPrintsAFile() throws IOException, InterruptedException {
         Story story = node -> {
-            var photo = node.operator()
-                    .write("POST", "/files?name=photo.json", "{}")
-                    .get("id");
             for (var id : List.of("r-1", "r-2")) {
+                var photo = node.operator()
+                        .write("POST", "/files?name=photo.json", "{}")
+                        .get("id");
                 node.operator()
                         .write(
                                 "POST",
