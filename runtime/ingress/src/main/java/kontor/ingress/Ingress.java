@@ -315,12 +315,33 @@ public final class Ingress implements AutoCloseable {
             NodeMeters meters,
             Keys keys,
             @Nullable TaskSignatures signatures) {
-        port.refuseUnsafeAccess(keys);
-        var ingress = new Ingress(port, deployed, gateway, store, clock, embedder, meters, keys, signatures);
-        ingress.sampler.start();
-        port.handOver(ingress.handler);
-        LOG.info("listening on {}", ingress.url());
+        var ingress = create(port, deployed, gateway, store, clock, embedder, meters, keys, signatures);
+        ingress.startAccepting();
         return ingress;
+    }
+
+    /** Creates the API of a port, which answers that the node is starting until {@link #startAccepting}. */
+    @ApiStatus.Internal
+    public static Ingress create(
+            HttpPort port,
+            Deployed deployed,
+            Gateway gateway,
+            Store store,
+            InstantSource clock,
+            Embedder embedder,
+            NodeMeters meters,
+            Keys keys,
+            @Nullable TaskSignatures signatures) {
+        port.refuseUnsafeAccess(keys);
+        return new Ingress(port, deployed, gateway, store, clock, embedder, meters, keys, signatures);
+    }
+
+    /** Takes the port over, so that the readiness check succeeds and requests are served. */
+    @ApiStatus.Internal
+    public void startAccepting() {
+        sampler.start();
+        port.handOver(handler);
+        LOG.info("listening on {}", url());
     }
 
     /**

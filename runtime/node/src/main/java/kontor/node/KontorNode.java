@@ -13,6 +13,7 @@ import kontor.connectors.SlackConnector;
 import kontor.connectors.TemplatesConnector;
 import kontor.connectors.ai.AiConnector;
 import kontor.connectors.ai.MiniLm;
+import kontor.ingress.Deployed;
 import kontor.ingress.Ingress;
 import kontor.ingress.NodeMeters;
 import kontor.kernel.access.TaskSignatures;
@@ -158,7 +159,7 @@ public final class KontorNode implements AutoCloseable {
             RevokedApiKeys.delete(store, deployments.live().get(), pekko.gateway(), PekkoNode.CLOCK.instant());
             series.raise(deployments.live().get(), pekko.gateway(), PekkoNode.CLOCK.instant());
             var deployed = parts.webhooks().addTo(deployments.deployed());
-            var ingress = Ingress.start(
+            var ingress = Ingress.create(
                     entry.port(),
                     deployed,
                     pekko.gateway(),
@@ -171,19 +172,25 @@ public final class KontorNode implements AutoCloseable {
             ingress.serveJobs(new StoredJobs(store.plain()), housekeeping.purges(pekko), cluster != null);
             parts.links().listening(ingress.port());
             parts.vendors().connect(ingress, pekko.gateway(), deployments.live()::get);
-            parts.links().check(deployed);
-            deployments.listen(
-                    deployed,
-                    parts.webhooks()
-                            .before(ingress::serve)
-                            .andThen(parts.links()::check)
-                            .andThen(next -> housekeeping.noteLoggedTypes(next.model())));
+            followDeployments(deployed, parts, ingress, housekeeping);
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());
+            // Last, because requests rely on all of the above: an import asks the worker of jobs about purges, for
+            // example.
+            ingress.startAccepting();
             return new KontorNode(config, entry, parts, pekko, ingress, spans, housekeeping);
         } catch (RuntimeException | InterruptedException e) {
             opened.forEach(Runnable::run);
             throw e;
         }
+    }
+
+    private static void followDeployments(Deployed first, NodeParts parts, Ingress ingress, Housekeeping housekeeping) {
+        parts.links().check(first);
+        var onDeployment = parts.webhooks()
+                .before(ingress::serve)
+                .andThen(parts.links()::check)
+                .andThen(next -> housekeeping.noteLoggedTypes(next.model()));
+        parts.deployments().listen(first, onDeployment);
     }
 
     private static void awaitReady(PekkoNode pekko, StoreLease lease, boolean hasPaused) throws InterruptedException {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -147,6 +148,27 @@ class FailedStartTest {
             assertThat(node.store().serverTime().orElseThrow())
                     .isCloseTo(Instant.now(), Assertions.within(1, ChronoUnit.MINUTES));
         }
+    }
+
+    @Test
+    void aNodeIsNotReadyUntilItHasLoadedTheMetricsOfTheLastHour() throws Exception {
+        int port = FreePorts.one();
+        var caller = new Caller("http://127.0.0.1:" + port, "");
+        var damaged =
+                Files.writeString(Files.createDirectory(folder.resolve("a")).resolve("figures"), "damaged");
+        var readiness = new ArrayList<Integer>();
+
+        // The warning about the file is logged by the last part of the start, which waits for this request.
+        try (var _ = new LogLines(Class.forName("kontor.ingress.metrics.SampleFile"), line -> {
+                    if (line.contains(damaged.toString())) {
+                        readiness.add(caller.get("/health/ready").status());
+                    }
+                });
+                var _ = start(FIRST, "a", "kontor.http.port = " + port)) {
+            readiness.add(caller.get("/health/ready").status());
+        }
+
+        assertThat(readiness).containsExactly(503, 200);
     }
 
     @Test
