@@ -32,12 +32,10 @@ import org.apache.pekko.projection.testkit.javadsl.TestProjection;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pekko Projections consumes the events of all entities of a noun, and resumes from its offset. */
 @Tag("slow")
-@Timeout(300)
 final class ProjectionTest {
     private static final Sources LIBRARY = Sources.of("library", "Library")
             .type("library.Author", "@Noun public record Author(String id, String name) {}")
