@@ -9,6 +9,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The placeholders for forgotten data, and the errors of runs and writes that encounter it. */
@@ -33,6 +34,12 @@ public final class Erasure {
     /** Returns whether a value is the placeholder for erased data that cannot be null: {@link #TEXT}, 0 or false. */
     public static boolean isBlank(JsonNode value) {
         return Erased.isBlank(value);
+    }
+
+    /** Whether nothing is left of what a step was asked to do. */
+    @ApiStatus.Internal
+    public static boolean hasLostRequest(StepRecord step) {
+        return step.hash().equals(HASH) && step.request().isNull();
     }
 
     /**

@@ -72,7 +72,7 @@ public final class EarlierWork {
         }
 
         boolean hasLostRequest() {
-            return step.hash().equals(Erasure.HASH) && step.request().isNull();
+            return Erasure.hasLostRequest(step);
         }
 
         boolean hasAnswer() {

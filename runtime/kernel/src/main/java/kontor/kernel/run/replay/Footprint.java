@@ -10,6 +10,7 @@ import kontor.kernel.entity.TransactionPart;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Shape;
+import kontor.kernel.personal.Erasure;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
         OUTSIDE,
         /** Such as an email. */
         IRREVERSIBLE,
-        /** In a compensation: a task, or a request that may only read. It may have reversed anything, or nothing. */
+        /** In a compensation: a task, an erased write, or a request that may only read. It may have reversed anything, or nothing. */
         UNCLEAR,
         /** Branches or rows, whose effects are in their own records. */
         CHILDREN
@@ -54,6 +55,11 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
             @Nullable String field,
             boolean adds,
             @Nullable BigDecimal amount) {
+        /** Returns the cell of a write whose request was erased: it may have added to any field. */
+        static Cell unknownChange(String noun, String id) {
+            return new Cell(noun, id, null, true, null);
+        }
+
         boolean overlaps(Cell other) {
             return noun.equals(other.noun)
                     && id.equals(other.id)
@@ -88,7 +94,10 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
         }
         return switch (kind) {
             case CREATE, UPSERT, UPDATE, DELETE, TRY_UPDATE -> write(step, result, model);
-            case TRANSACTION -> write(cellsOf(kind, "", step.request()), model);
+            case TRANSACTION ->
+                Erasure.hasLostRequest(step)
+                        ? erasedTransaction(result)
+                        : write(cellsOf(kind, "", step.request()), model);
             case SEND, ASK -> message(step.target(), model);
             case CALL -> reads(step) ? null : of(Sort.OUTSIDE);
             case STEP, SQL -> of(Sort.OUTSIDE);
@@ -100,6 +109,9 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
     /** In an {@code undo}, a request that seems to read may release something, and a task asks a person to. */
     static @Nullable Footprint ofCompensation(StepRecord step, Model model) {
         var footprint = of(step, model);
+        if (footprint != null && footprint.sort() == Sort.WRITE && Erasure.hasLostRequest(step)) {
+            return of(Sort.UNCLEAR);
+        }
         if (footprint != null
                 || !(step.outcome() instanceof Outcome.Done)
                 || !StepKind.of(step).hasEffect()) {
@@ -160,7 +172,19 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
         }
         // A step that stands for an earlier one has the id of that one only in its result.
         var id = result.hasNonNull("id") ? result.get("id").asText() : target[target.length - 1];
-        return write(cellsOf(StepKind.of(step), target[0] + "/" + id, step.request()), model);
+        var cells = Erasure.hasLostRequest(step)
+                ? List.of(Cell.unknownChange(target[0], id))
+                : cellsOf(StepKind.of(step), target[0] + "/" + id, step.request());
+        return write(cells, model);
+    }
+
+    // It counts as a write even if its result has lost the entities too.
+    private static Footprint erasedTransaction(JsonNode result) {
+        var cells = result.valueStream()
+                .map(part -> Cell.unknownChange(
+                        part.path("noun").asText(), part.path("id").asText()))
+                .toList();
+        return new Footprint(Sort.WRITE, List.of(), cells, true);
     }
 
     private static @Nullable Footprint write(List<Cell> cells, Model model) {

@@ -8,6 +8,7 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.VerbModel;
+import kontor.kernel.personal.Erasure;
 import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.StepKind;
@@ -27,6 +28,10 @@ final class RetriedSaga {
     private static final String ONLY_ONCE =
             " is a request that Kontor carries out only once for its ids, so its repetition may"
                     + " have no effect. Cancel the run with --undo and send a new request, or retry with --effects repeat (HTTP: ?effects=repeat)";
+
+    private static final String ERASED =
+            " may not have been reversed, and its record was erased with a person, so Kontor cannot tell whether the retry"
+                    + " would repeat it. Retry with --effects repeat (HTTP: ?effects=repeat), or do what is left manually and cancel the run";
 
     private final String run;
     private final String rule;
@@ -187,6 +192,9 @@ final class RetriedSaga {
         boolean wasAsked = wasAsked(effect);
         if (confirmed == Effects.REPEAT && (wasAsked || effect.fate() == Fate.UNSURE)) {
             return new Decision.CarryOut();
+        }
+        if (Erasure.hasLostRequest(effect.step())) {
+            return ask(effect, ERASED);
         }
         if (confirmed == Effects.KEEP && wasAsked && mayKeep) {
             return new Decision.Keep(effect.step());

@@ -3,12 +3,12 @@ package kontor.kernel.run.replay;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import kontor.kernel.model.Model;
 import kontor.kernel.run.replay.Footprint.Cell;
 import kontor.kernel.run.replay.Footprint.Sort;
@@ -152,8 +152,7 @@ final class Reversal {
         compensation.forEach(one -> one.isPaired = written.overlap(one));
         var restored = new Cells(compensation);
         var unclaimed = new Cells(compensation);
-        var besideUndos = IntStream.range(0, undos.size()).boxed().flatMap(undo -> beside(undo).stream());
-        for (var entry : Stream.concat(besideUndos, effects.stream()).distinct().toList()) {
+        for (var entry : likeliestFirst()) {
             if (restored.overlap(entry)) {
                 var left = entry.footprint.cells().stream()
                         .filter(cell -> !unclaimed.claim(cell))
@@ -161,6 +160,18 @@ final class Reversal {
                 entry.fate = left.isEmpty() ? Fate.REVERSED : doubt(left);
             }
         }
+    }
+
+    // Each undo gets its nearest effect before any gets a second, or the first would claim the compensating steps of
+    // the others.
+    private List<Entry> likeliestFirst() {
+        var besideUndos =
+                IntStream.range(0, undos.size()).mapToObj(this::beside).toList();
+        var ordered = new LinkedHashSet<Entry>();
+        besideUndos.forEach(entries -> entries.stream().limit(1).forEach(ordered::add));
+        besideUndos.forEach(ordered::addAll);
+        ordered.addAll(effects);
+        return List.copyOf(ordered);
     }
 
     private static Fate doubt(List<Cell> cells) {
