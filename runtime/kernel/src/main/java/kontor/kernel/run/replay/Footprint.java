@@ -108,10 +108,10 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
 
     /** In an {@code undo}, a request that seems to read may release something, and a task asks a person to. */
     static @Nullable Footprint ofCompensation(StepRecord step, Model model) {
-        var footprint = of(step, model);
-        if (footprint != null && footprint.sort() == Sort.WRITE && Erasure.hasLostRequest(step)) {
+        if (isErasedWrite(step, model)) {
             return of(Sort.UNCLEAR);
         }
+        var footprint = of(step, model);
         if (footprint != null
                 || !(step.outcome() instanceof Outcome.Done)
                 || !StepKind.of(step).hasEffect()) {
@@ -120,6 +120,11 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
         boolean onlyReads = StepKind.TRANSACTION.is(step)
                 || (StepKind.CALL.is(step) && !step.target().equals(FETCH));
         return onlyReads ? null : of(Sort.UNCLEAR);
+    }
+
+    /** Whether a step has written something, and its record no longer says what. */
+    static boolean isErasedWrite(StepRecord step, Model model) {
+        return Erasure.hasLostRequest(step) && of(step, model) instanceof Footprint found && found.sort() == Sort.WRITE;
     }
 
     /** Returns what a step is about to write. */

@@ -8,7 +8,6 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.VerbModel;
-import kontor.kernel.personal.Erasure;
 import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.StepKind;
@@ -193,7 +192,8 @@ final class RetriedSaga {
         if (confirmed == Effects.REPEAT && (wasAsked || effect.fate() == Fate.UNSURE)) {
             return new Decision.CarryOut();
         }
-        if (Erasure.hasLostRequest(effect.step())) {
+        // It may be the write of the message that has left the batch, so it cannot stand for this one.
+        if (Footprint.isErasedWrite(effect.step(), code)) {
             return ask(effect, ERASED);
         }
         if (confirmed == Effects.KEEP && wasAsked && mayKeep) {
