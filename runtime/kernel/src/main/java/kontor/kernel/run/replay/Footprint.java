@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kontor.kernel.entity.CommittedEntity;
 import kontor.kernel.entity.TransactionPart;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
@@ -185,9 +186,8 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
 
     // It counts as a write even if its result has lost the entities too.
     private static Footprint erasedTransaction(JsonNode result) {
-        var cells = result.valueStream()
-                .map(part -> Cell.unknownChange(
-                        part.path("noun").asText(), part.path("id").asText()))
+        var cells = CommittedEntity.in(result).stream()
+                .map(entity -> Cell.unknownChange(entity.noun(), entity.id()))
                 .toList();
         return new Footprint(Sort.WRITE, List.of(), cells, true);
     }
