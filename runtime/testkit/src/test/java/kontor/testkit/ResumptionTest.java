@@ -2,11 +2,14 @@ package kontor.testkit;
 
 import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
+import static kontor.sdk.Do.minutes;
 import static kontor.sdk.Do.on;
+import static kontor.sdk.Do.onBatch;
 import static kontor.sdk.Do.sleep;
 import static kontor.testkit.Playthrough.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,11 +60,29 @@ class ResumptionTest {
         }
     }
 
+    interface Debounced {
+        final class Counter implements Business {
+            final Rule count = on($.Tally.hit, hit -> db.upsert($.Tally, "a", $.Tally.hits.plus(1L)))
+                    .debounce(minutes(1));
+        }
+    }
+
+    interface Batched {
+        final class Counter implements Business {
+            final Rule count = onBatch($.Tally.hit, hits -> db.upsert($.Tally, "a", $.Tally.hits.plus(1L)))
+                    .batch(10, minutes(1));
+        }
+    }
+
     private static Deployment deployment(String release, Map<String, Map<String, RuleModel>> kept) {
         return new Deployment(release, 1, Lineage.NONE, kept, Set.of());
     }
 
     private static VirtualNode node(Model model, Store store) {
+        return node(model, OLD, store, Rehearsal.START);
+    }
+
+    private static VirtualNode node(Model model, Model kept, Store store, Instant start) {
         var node = new VirtualNode(
                 VirtualNode.Shape.STANDARD,
                 model,
@@ -69,8 +90,8 @@ class ResumptionTest {
                 new OutsideWorld(Map.of(), Map.of()),
                 Chance.NONE,
                 new Transcript(),
-                Rehearsal.START);
-        node.keep("old", OLD);
+                start);
+        node.keep("old", kept);
         return node;
     }
 
@@ -81,23 +102,19 @@ class ResumptionTest {
             var store = new MemoryStore(OLD, VirtualNode.Shape.STANDARD.shards());
             var node = node(model, store);
             node.awaitIdle();
-            node.submit(Admission.admit(
-                    OLD,
-                    new Admission.Inbound(
-                            "m",
-                            Message.EVENTS,
-                            "Tally.hit",
-                            null,
-                            node.now(),
-                            Json.of(new Tally.Hit("a", "b", 1)),
-                            "",
-                            null)));
+            hit(node, OLD);
             node.work(moment);
             if (join(store.message("m")).isPresent()) {
                 stores.add(store);
             }
         }
         return stores;
+    }
+
+    private static void hit(VirtualNode node, Model model) {
+        var data = Json.of(new Tally.Hit("a", "b", 1));
+        node.submit(Admission.admit(
+                model, new Admission.Inbound("m", Message.EVENTS, "Tally.hit", null, node.now(), data, "", null)));
     }
 
     private static RunRecord run(Store store) {
@@ -116,6 +133,30 @@ class ResumptionTest {
                     .advance(days(2));
             isDoneOnce(store);
         });
+    }
+
+    @Test
+    void aWaitingRunWhoseRuleHasBecomeABatchTakesTheNewCodeAfterACrashAtAnyMoment() {
+        var debounced = RehearsalModel.model(List.of(Debounced.Counter.class)).in(deployment("old", Map.of()));
+        var batched = RehearsalModel.model(List.of(Batched.Counter.class))
+                .in(deployment("new", Map.of("old", debounced.rulesOf("Counter"))));
+        var later = Rehearsal.START.plus(days(1));
+        boolean hadEnded = false;
+        for (int moment = 0; !hadEnded; moment++) {
+            var store = new MemoryStore(debounced, VirtualNode.Shape.STANDARD.shards());
+            var first = node(debounced, debounced, store, Rehearsal.START);
+            hit(first, debounced);
+            first.awaitIdle();
+            node(batched, debounced, store, later).work(moment);
+            hadEnded = run(store).state().ended();
+
+            node(batched, debounced, store, later).advance(days(1));
+
+            assertThat(run(store).state())
+                    .as("after a crash at moment %d", moment)
+                    .isEqualTo(RunState.COMPLETED);
+            assertThat(join(store.entity("Tally", "a")).orElseThrow().version()).isOne();
+        }
     }
 
     @Test

@@ -82,12 +82,16 @@ public final class Resumption implements Trial {
         }
     }
 
-    // The outcome of a business's own code is recorded before anything follows it, so a run that was cut off there has
-    // done no more.
+    // The outcome of a business's own code is recorded before anything follows it, and so are the payloads of a batch.
+    // A run
+    // that was cut off before one of these has done no more.
     private static boolean mayHaveUnrecordedEffect(Ticket ticket) {
-        var last = ticket.steps().isEmpty() ? null : ticket.steps().getLast();
-        return ticket.interrupted()
-                && !(last != null && last.outcome() == null && StepKind.of(last).isOwnCode());
+        var steps = ticket.steps();
+        var last = steps.isEmpty() ? null : steps.getLast();
+        boolean isInOwnCode =
+                last != null && last.outcome() == null && StepKind.of(last).isOwnCode();
+        boolean lacksPayloads = steps.size() == 1 && BatchSteps.isInBatch(steps);
+        return ticket.interrupted() && !isInOwnCode && !lacksPayloads;
     }
 
     @Override

@@ -23,7 +23,8 @@ class DrawnBusinessesTest {
     @kontor.seeds.Simulator
     void everyPromiseHoldsWhereFeaturesMeet() throws IOException {
         var usual = Chaos.size(SEEDS, LONG_SEEDS);
-        for (long seed : Seeds.first(usual, 988, 131622098, 86933640).stream().toArray()) {
+        for (long seed : Seeds.first(usual, 988, 131622098, 86933640, 2015126482).stream()
+                .toArray()) {
             var report = simulator.play(seed);
             assertThat(report.broken()).withFailMessage(report::toString).isEmpty();
         }
