@@ -7,6 +7,7 @@ import static kontor.testkit.FlowStage.withCrashAtEveryStep;
 import static kontor.testkit.FlowStage.withoutCrash;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Objects;
 import kontor.kernel.port.Gateway.Effects;
@@ -175,6 +176,129 @@ class SagaRetryTest {
         }
     }
 
+    enum Form {
+        REMOVES_AN_EARLIER_ELEMENT,
+        APPENDS_AFTER_ANOTHER_WRITE,
+        APPENDS_BEFORE_THE_LAST_ELEMENT,
+        SETS_BACK_TO_A_VALUE_WITH_AN_EARLIER_ADDITION,
+        PUTS_BACK_AN_ENTITY_WITH_AN_EARLIER_ADDITION
+    }
+
+    /** In each form, one write to a field stands, and the compensation writes to that field for the sake of another. */
+    static final class SameField implements Business {
+        final Rule writes = on($.Tally.hit, hit -> {
+                    switch (Form.valueOf(hit.other())) {
+                        case REMOVES_AN_EARLIER_ELEMENT -> {
+                            append(1);
+                            append(2);
+                            undo(() -> db.update($.Tally, "t", $.Tally.seen.remove(1L)));
+                        }
+                        case APPENDS_AFTER_ANOTHER_WRITE -> {
+                            append(2);
+                            reserve();
+                            undo(() -> append(-1));
+                        }
+                        case APPENDS_BEFORE_THE_LAST_ELEMENT -> {
+                            reserve();
+                            undo(() -> append(-1));
+                            append(2);
+                        }
+                        case SETS_BACK_TO_A_VALUE_WITH_AN_EARLIER_ADDITION -> {
+                            long before = db.upsert($.Tally, "t", $.Tally.late.plus(3))
+                                    .late();
+                            db.update($.Tally, "t", $.Tally.late.plus(5));
+                            undo(() -> db.update($.Tally, "t", $.Tally.late.to(before)));
+                        }
+                        case PUTS_BACK_AN_ENTITY_WITH_AN_EARLIER_ADDITION -> {
+                            var before = db.upsert($.Tally, "t", $.Tally.late.plus(3));
+                            db.update($.Tally, "t", $.Tally.late.plus(5), $.Tally.taken.plus(1));
+                            undo(() -> db.upsert($.Tally, before));
+                        }
+                    }
+                    tell("ship");
+                })
+                .retry(Retry.never());
+
+        private static void append(long number) {
+            db.upsert($.Tally, "t", $.Tally.seen.append(number));
+        }
+    }
+
+    static final class Batched implements Business {
+        final Rule earns = onBatch($.Tally.hit, hits -> {
+                    hits.forEach(hit -> db.upsert($.Tally, hit.other(), $.Tally.late.plus(10)));
+                    reserve();
+                    tell("ship");
+                })
+                .batch(3, seconds(5))
+                .retry(Retry.never());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            REMOVES_AN_EARLIER_ELEMENT                    | 1 | [2,1]  | 0 | 0
+            APPENDS_AFTER_ANOTHER_WRITE                   | 0 | [2,-1] | 0 | 1
+            APPENDS_BEFORE_THE_LAST_ELEMENT               | 3 | [2,-1] | 0 | 1
+            SETS_BACK_TO_A_VALUE_WITH_AN_EARLIER_ADDITION | 0 | []     | 8 | 0
+            PUTS_BACK_AN_ENTITY_WITH_AN_EARLIER_ADDITION  | 0 | []     | 8 | 1
+            """)
+    void aWriteIsInDoubtIfTheUndoMayHaveWrittenItsFieldForAnother(
+            Form form, int inDoubt, String seen, long late, long taken) {
+        withoutCrash(SameField.class, stage -> {
+            stage.downFor = "ship";
+            stage.send("m", $.Tally.hit, new Tally.Hit("t", form.name(), 0));
+            stage.downFor = null;
+
+            assertItAsks(stage, "step " + inDoubt + " (upsert Tally)");
+            stage.retry("m", Effects.KEEP);
+
+            assertThat(stage.states("m")).containsExactly(RunState.COMPLETED);
+            assertThat(state(stage, "t").path("seen")).hasToString(seen);
+            assertThat(List.of(field(stage, "late"), field(stage, "taken"))).containsExactly(late, taken);
+        });
+    }
+
+    private static void failBatchAndCancelItsFirstRun(FlowStage stage) {
+        stage.downFor = "ship";
+        stage.submit("a", $.Tally.hit, new Tally.Hit("t", "a", 0));
+        stage.submit("b", $.Tally.hit, new Tally.Hit("t", "b", 0));
+        stage.send("c", $.Tally.hit, new Tally.Hit("t", "c", 0));
+        stage.operate("a", Operation.CANCEL);
+    }
+
+    private static void assertBatchHasEarnedOnce(FlowStage stage) {
+        assertThat(stage.states("c")).containsExactly(RunState.COMPLETED);
+        assertThat(List.of("a", "b", "c"))
+                .map(id -> state(stage, id).path("late").asLong())
+                .containsOnly(10L);
+        assertThat(field(stage, "taken")).isOne();
+    }
+
+    @Test
+    void theRunThatTakesOverACompensatedBatchKeepsWhatWasNotReversed() {
+        withCrashAtEveryStep(Batched.class, stage -> {
+            failBatchAndCancelItsFirstRun(stage);
+            stage.downFor = null;
+            stage.operate("b", Operation.RETRY);
+
+            assertBatchHasEarnedOnce(stage);
+        });
+    }
+
+    @Test
+    void soItDoesAfterItsOwnCompensationAndSoDoesTheNextRun() {
+        withoutCrash(Batched.class, stage -> {
+            failBatchAndCancelItsFirstRun(stage);
+            stage.operate("b", Operation.RETRY);
+            stage.operate("b", Operation.RETRY);
+            stage.operate("b", Operation.CANCEL);
+            stage.downFor = null;
+            stage.operate("c", Operation.RETRY);
+
+            assertBatchHasEarnedOnce(stage);
+        });
+    }
+
     @ParameterizedTest
     @CsvSource({
         "0, upsert Tally",
@@ -237,11 +361,11 @@ class SagaRetryTest {
     }
 
     private static long field(FlowStage stage, String name) {
-        return await(stage.store.entity("Tally", "t"))
-                .orElseThrow()
-                .state()
-                .path(name)
-                .asLong();
+        return state(stage, "t").path(name).asLong();
+    }
+
+    private static JsonNode state(FlowStage stage, String tally) {
+        return await(stage.store.entity("Tally", tally)).orElseThrow().state();
     }
 
     private static void assertItAsks(FlowStage stage, String step) {

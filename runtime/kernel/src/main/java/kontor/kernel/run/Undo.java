@@ -85,11 +85,12 @@ public final class Undo {
         return lastDone(steps) instanceof StepRecord marker && steps.getLast().index() < next(marker);
     }
 
-    /** Returns what an operator has last said about earlier effects since a compensation; null if nobody has. */
+    /** Returns what an operator has last said about earlier effects since a compensation, or without one at all; null if nobody has. */
     @ApiStatus.Internal
-    public static @Nullable Effects confirmedSince(StepRecord done, RunRecord run) {
+    public static @Nullable Effects confirmedSince(@Nullable StepRecord done, RunRecord run) {
         var all = confirmations(run);
-        return all.size() > done.request().path(CONFIRMATIONS).asInt() ? all.getLast() : null;
+        int earlier = done == null ? 0 : done.request().path(CONFIRMATIONS).asInt();
+        return all.size() > earlier ? all.getLast() : null;
     }
 
     private static List<Effects> confirmations(RunRecord run) {

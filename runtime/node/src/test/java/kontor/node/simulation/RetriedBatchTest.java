@@ -44,7 +44,7 @@ class RetriedBatchTest {
     @EnumSource(names = {"BOOK", "TRANSACT"})
     void keepingTheEffectsInDoubtBooksTheSeatsAgainButNoFee(Kind fee) {
         try (var site = compensatedBatch(fee)) {
-            assertThat(retry(site, Effects.KEEP).state()).isEqualTo(RunState.COMPLETED);
+            assertThat(retry("ann", site, Effects.KEEP).state()).isEqualTo(RunState.COMPLETED);
 
             assertThat(entries(site))
                     .hasSize(8)
@@ -59,7 +59,7 @@ class RetriedBatchTest {
         try (var site = compensatedBatch(fee)) {
             await(site.store().forget("Member", "bob"));
 
-            var run = retry(site, null);
+            var run = retry("ann", site, null);
 
             assertThat(entries(site)).isEqualTo(COMPENSATED);
             assertThat(run.error()).isNotNull().satisfies(error -> {
@@ -67,11 +67,26 @@ class RetriedBatchTest {
                 assertThat(error.detail()).startsWith("step 2 ").contains("its record was erased");
             });
 
-            assertThat(retry(site, Effects.KEEP).state()).isEqualTo(RunState.FAILED);
+            assertThat(retry("ann", site, Effects.KEEP).state()).isEqualTo(RunState.FAILED);
             assertThat(entries(site)).isEqualTo(COMPENSATED);
 
-            assertThat(retry(site, Effects.REPEAT).state()).isEqualTo(RunState.COMPLETED);
+            assertThat(retry("ann", site, Effects.REPEAT).state()).isEqualTo(RunState.COMPLETED);
             assertThat(entries(site)).hasSize(8).endsWith("ann:fee", "ann:seat");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BOOK", "TRANSACT"})
+    void theRunThatTakesOverTheBatchAsksAboutTheFeesToo(Kind fee) {
+        try (var site = compensatedBatch(fee)) {
+            site.node().operate(runOf("ann", site).id(), Operation.CANCEL);
+            site.node().advance(Duration.ofHours(1));
+
+            assertThat(retry("bob", site, null).state()).isEqualTo(RunState.FAILED);
+            assertThat(entries(site)).isEqualTo(COMPENSATED);
+
+            assertThat(retry("bob", site, Effects.KEEP).state()).isEqualTo(RunState.COMPLETED);
+            assertThat(entries(site)).hasSize(7).endsWith("-ann:seat", "bob:seat");
         }
     }
 
@@ -98,16 +113,16 @@ class RetriedBatchTest {
         return site;
     }
 
-    private static RunRecord retry(Site site, @Nullable Effects effects) {
+    private static RunRecord retry(String member, Site site, @Nullable Effects effects) {
         var node = site.node();
-        node.operate(runOfAnn(site).id(), new OperationRecord(Operation.RETRY, null, node.now(), null, effects));
+        node.operate(runOf(member, site).id(), new OperationRecord(Operation.RETRY, null, node.now(), null, effects));
         node.advance(Duration.ofHours(1));
-        return runOfAnn(site);
+        return runOf(member, site);
     }
 
-    private static RunRecord runOfAnn(Site site) {
+    private static RunRecord runOf(String member, Site site) {
         return Records.runs(site.store()).stream()
-                .filter(run -> run.message().equals("ann"))
+                .filter(run -> run.message().equals(member))
                 .findFirst()
                 .orElseThrow();
     }

@@ -92,7 +92,13 @@ record RetryEffects(
         if (confirmed == null
                 && run.error() != null
                 && Code.RETRY_MAY_REPEAT.is(run.error().code())) {
-            throw refusal(run.error().detail());
+            // The other runs of a batch have only the code of the question.
+            var question = run.error().detail();
+            throw refusal(
+                    question.contains("--effects")
+                            ? question
+                            : "an earlier retry of its batch has stopped before an effect that may not have been reversed. "
+                                    + Effects.ADVICE);
         }
     }
 

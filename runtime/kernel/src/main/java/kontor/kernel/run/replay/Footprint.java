@@ -1,7 +1,6 @@
 package kontor.kernel.run.replay;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -29,7 +28,6 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
             Pattern.compile("(ai|keys|rates)\\..*|\\w+\\.(download|link|\\w+Link|\\w+Status|has[A-Z]\\w*)");
     private static final Set<String> READING_METHODS = Set.of("GET", "HEAD");
     private static final Set<String> IRREVERSIBLE_NOUNS = Set.of("Analytics", "Email", "Slack");
-    private static final Set<String> ABSOLUTE_CHANGES = Set.of("set", "clear");
 
     enum Sort {
         WRITE,
@@ -42,46 +40,6 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
         UNCLEAR,
         /** Branches or rows, whose effects are in their own records. */
         CHILDREN
-    }
-
-    /**
-     * A field of an entity, or the whole entity if the field is null.
-     *
-     * @param adds whether the same change has a further effect when it is made again
-     * @param amount the number that it adds; null for any other change
-     */
-    record Cell(
-            String noun,
-            String id,
-            @Nullable String field,
-            boolean adds,
-            @Nullable BigDecimal amount) {
-        /** Returns the cell of a write whose request was erased: it may have added to any field. */
-        static Cell unknownChange(String noun, String id) {
-            return new Cell(noun, id, null, true, null);
-        }
-
-        boolean overlaps(Cell other) {
-            return noun.equals(other.noun)
-                    && id.equals(other.id)
-                    && (field == null || other.field == null || field.equals(other.field));
-        }
-
-        /** Whether both add numbers that do not cancel out. */
-        boolean leavesRestOf(Cell other) {
-            return amount != null
-                    && other.amount != null
-                    && amount.add(other.amount).signum() != 0;
-        }
-
-        private boolean startsRules(Model model) {
-            return Stream.of("created", "updated", "deleted")
-                            .filter(word -> field == null || word.equals("updated"))
-                            .anyMatch(word -> model.isHeard(noun + "." + word))
-                    || model.triggers(noun).stream()
-                            .anyMatch(
-                                    trigger -> field == null || trigger.field().equals(field));
-        }
     }
 
     /** Returns null for a step that has had no effect, and for one that is meant to be made again, such as a question to a person. */
@@ -137,7 +95,7 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
                                 parts[0],
                                 parts[parts.length - 1],
                                 kind == StepKind.TRY_UPDATE ? request.path("changes") : request,
-                                kind == StepKind.CREATE)
+                                ofEntity(kind == StepKind.CREATE, kind == StepKind.DELETE))
                         .toList();
             case TRANSACTION ->
                 TransactionPart.in(request).stream().flatMap(Footprint::cells).toList();
@@ -179,7 +137,7 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
         // A step that stands for an earlier one has the id of that one only in its result.
         var id = result.hasNonNull("id") ? result.get("id").asText() : target[target.length - 1];
         var cells = Erasure.hasLostRequest(step)
-                ? List.of(Cell.unknownChange(target[0], id))
+                ? List.of(Cell.ofEntity(target[0], id, Cell.Kind.UNKNOWN))
                 : cellsOf(StepKind.of(step), target[0] + "/" + id, step.request());
         return write(cells, model);
     }
@@ -187,7 +145,7 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
     // It counts as a write even if its result has lost the entities too.
     private static Footprint erasedTransaction(JsonNode result) {
         var cells = CommittedEntity.in(result).stream()
-                .map(entity -> Cell.unknownChange(entity.noun(), entity.id()))
+                .map(entity -> Cell.ofEntity(entity.noun(), entity.id(), Cell.Kind.UNKNOWN))
                 .toList();
         return new Footprint(Sort.WRITE, List.of(), cells, true);
     }
@@ -203,23 +161,21 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
     }
 
     private static Stream<Cell> cells(TransactionPart part) {
+        var whole = ofEntity(part.kind() == TransactionPart.Kind.CREATE, part.kind() == TransactionPart.Kind.DELETE);
         return part.kind() == TransactionPart.Kind.REQUIRE
                 ? Stream.empty()
-                : cells(part.noun(), part.id(), part.value(), part.kind() == TransactionPart.Kind.CREATE);
+                : cells(part.noun(), part.id(), part.value(), whole);
     }
 
-    private static Stream<Cell> cells(String noun, String id, JsonNode value, boolean creates) {
+    private static Cell.Kind ofEntity(boolean creates, boolean deletes) {
+        return creates ? Cell.Kind.CREATE : deletes ? Cell.Kind.DELETE : Cell.Kind.SET;
+    }
+
+    /** Returns a cell for each change in a list, or else one of the given kind for the whole entity. */
+    private static Stream<Cell> cells(String noun, String id, JsonNode value, Cell.Kind whole) {
         return value.isArray()
-                ? value.valueStream()
-                        .map(change -> new Cell(
-                                noun,
-                                id,
-                                change.path("field").asText(),
-                                !ABSOLUTE_CHANGES.contains(change.path("kind").asText()),
-                                change.path("kind").asText().equals("add")
-                                        ? change.path("value").decimalValue()
-                                        : null))
-                : Stream.of(new Cell(noun, id, null, creates, null));
+                ? value.valueStream().map(change -> Cell.ofChange(noun, id, change))
+                : Stream.of(Cell.ofEntity(noun, id, whole));
     }
 
     /** Of writes, only a new entity can answer another without touching it, as an entry of a ledger does. */
@@ -227,7 +183,7 @@ record Footprint(Sort sort, List<String> nouns, List<Cell> cells, boolean starts
         return sort == other.sort
                 && sort != Sort.CHILDREN
                 && Stream.concat(cells.stream(), other.cells.stream())
-                        .allMatch(cell -> cell.field() == null && cell.adds());
+                        .allMatch(cell -> cell.kind() == Cell.Kind.CREATE);
     }
 
     boolean sharesNounWith(Footprint other) {

@@ -14,7 +14,6 @@ import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.Undo;
-import kontor.kernel.run.replay.Footprint.Cell;
 import kontor.kernel.run.replay.SagaEffect.Fate;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +29,8 @@ final class RetriedSaga {
 
     private static final String ERASED =
             " may not have been reversed, and its record was erased with a person, so Kontor cannot tell whether the retry"
-                    + " would repeat it. Retry with --effects repeat (HTTP: ?effects=repeat), or do what is left manually and cancel the run";
+                    + " would repeat it. Retry with --effects repeat (HTTP: ?effects=repeat) to make all writes in doubt again,"
+                    + " or do what is left manually and cancel each run of the batch";
 
     private final String run;
     private final String rule;
@@ -54,9 +54,9 @@ final class RetriedSaga {
         record Ask(End end) implements Decision {}
     }
 
-    private RetriedSaga(Ticket ticket, String rule, StepRecord marker, Model code) {
+    private RetriedSaga(Ticket ticket, String rule, Model code, List<SagaEffect> inherited) {
         this.run = ticket.run().id();
-        this.earlier = SagaEffects.beforeRetry(run, ticket.steps(), code);
+        this.earlier = new SagaEffects(SagaEffects.beforeRetry(run, ticket.steps(), code, inherited));
         this.rule = rule;
         this.code = code;
         this.cutOff = Undo.cutOff(ticket.steps());
@@ -64,13 +64,14 @@ final class RetriedSaga {
                 ? error.detail()
                 : "";
         this.match = new StepMatch(code);
-        this.confirmed = Undo.confirmedSince(marker, ticket.run());
+        this.confirmed = Undo.confirmedSince(Undo.lastDone(ticket.steps()), ticket.run());
     }
 
-    /** Returns null for a run that has never been compensated. */
-    static @Nullable RetriedSaga of(Ticket ticket, String rule, Model code) {
-        var marker = Undo.lastDone(ticket.steps());
-        return marker == null ? null : new RetriedSaga(ticket, rule, marker, code);
+    /** Returns null for a run that has never been compensated, and has inherited no effects from one that was. */
+    static @Nullable RetriedSaga of(Ticket ticket, String rule, Model code, List<SagaEffect> inherited) {
+        return Undo.lastDone(ticket.steps()) == null && inherited.isEmpty()
+                ? null
+                : new RetriedSaga(ticket, rule, code, inherited);
     }
 
     /**

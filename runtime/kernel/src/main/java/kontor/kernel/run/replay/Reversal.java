@@ -7,10 +7,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kontor.kernel.model.Model;
-import kontor.kernel.run.replay.Footprint.Cell;
 import kontor.kernel.run.replay.Footprint.Sort;
 import kontor.kernel.run.replay.SagaEffect.Fate;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,8 @@ final class Reversal {
     private static final class Entry {
         final SagaEffect effect;
         final Footprint footprint;
+        /** Its cells that no compensating write has answered yet. */
+        final List<Cell> open;
         /** Null while it is not known. */
         @Nullable
         Fate fate;
@@ -44,6 +47,7 @@ final class Reversal {
         Entry(SagaEffect effect, Footprint footprint) {
             this.effect = effect;
             this.footprint = footprint;
+            this.open = new ArrayList<>(footprint.cells());
         }
 
         boolean is(Sort sort) {
@@ -72,14 +76,30 @@ final class Reversal {
             return entry.footprint.cells().stream().anyMatch(this::overlap);
         }
 
-        /** Returns whether one of these answers a write. A subtraction answers only one addition, of its own amount. */
-        boolean claim(Cell written) {
-            var found = ofEntity(written).stream()
-                    .filter(cell -> written.overlaps(cell) && !written.leavesRestOf(cell))
-                    .findFirst();
-            found.filter(cell -> cell.adds() && cell.field() != null && written.field() != null)
-                    .ifPresent(ofEntity(written)::remove);
-            return found.isPresent();
+        /** Closes the open cells of an effect for which one of these passes a test. That one answers no other effect. */
+        void claim(Entry entry, BiPredicate<Cell, Cell> answers) {
+            var used = new ArrayList<Cell>();
+            entry.open.removeIf(written -> {
+                var found = ofEntity(written).stream()
+                        .filter(cell -> cell.overlaps(written) && answers.test(cell, written))
+                        .findFirst();
+                // A whole entity may answer several fields.
+                found.ifPresent(cell -> {
+                    if (cell.field() == null) {
+                        used.add(cell);
+                    } else {
+                        ofEntity(cell).remove(cell);
+                    }
+                });
+                return found.isPresent();
+            });
+            used.stream().distinct().forEach(cell -> ofEntity(cell).remove(cell));
+        }
+
+        /** Whether these have deleted the entity of a write, or have changed the entity that it has created. */
+        boolean concernWholeEntityOf(Cell written) {
+            return ofEntity(written).stream()
+                    .anyMatch(cell -> cell.kind() == Cell.Kind.DELETE || written.kind() == Cell.Kind.CREATE);
         }
     }
 
@@ -117,13 +137,14 @@ final class Reversal {
      */
     List<SagaEffect> judge(List<Integer> starts) {
         var written = new Cells(effects);
-        pairByData(written);
         boolean knowsSteps = starts.size() == undos.size();
-        var stepsByUndo =
-                compensation.stream().collect(Collectors.groupingBy(one -> knowsSteps ? undoOf(one, starts) : 0));
+        var grouped = compensation.stream().collect(Collectors.groupingBy(one -> knowsSteps ? undoOf(one, starts) : 0));
+        var stepsByUndo = IntStream.range(0, undos.size())
+                .mapToObj(undo -> grouped.getOrDefault(knowsSteps ? undo : 0, List.of()))
+                .toList();
+        pairByData(written, stepsByUndo);
         for (int undo = undos.size() - 1; undo >= 0; undo--) {
-            var steps = stepsByUndo.getOrDefault(knowsSteps ? undo : 0, List.of());
-            pairByPlace(beside(undo), steps, knowsSteps || undos.size() == 1);
+            pairByPlace(beside(undo), stepsByUndo.get(undo), knowsSteps || undos.size() == 1);
         }
         var reaching =
                 compensation.stream().filter(one -> !onlyRestores(one, written)).toList();
@@ -148,17 +169,36 @@ final class Reversal {
 
     // --- by the data
 
-    private void pairByData(Cells written) {
+    /** Goes from the most certain pairs to the least certain ones. */
+    private void pairByData(Cells written, List<List<Entry>> stepsByUndo) {
         compensation.forEach(one -> one.isPaired = written.overlap(one));
         var restored = new Cells(compensation);
         var unclaimed = new Cells(compensation);
-        for (var entry : likeliestFirst()) {
-            if (restored.overlap(entry)) {
-                var left = entry.footprint.cells().stream()
-                        .filter(cell -> !unclaimed.claim(cell))
-                        .toList();
-                entry.fate = left.isEmpty() ? Fate.REVERSED : doubt(left);
-            }
+        effects.forEach(entry -> entry.open.removeIf(restored::concernWholeEntityOf));
+        likeliestFirst().forEach(entry -> unclaimed.claim(entry, Cell::cancels));
+        for (int undo = 0; undo < undos.size(); undo++) {
+            claimPreceding(undo, stepsByUndo.get(undo), unclaimed);
+        }
+        // A value that is set back was read at some moment, and the writes before that moment are part of it.
+        Stream.concat(
+                        effects.subList(0, own).reversed().stream(),
+                        effects.stream().skip(own))
+                .forEach(entry -> unclaimed.claim(entry, (cell, _) -> cell.overwrites()));
+        effects.stream()
+                .filter(restored::overlap)
+                .forEach(entry -> entry.fate = entry.open.isEmpty() ? Fate.REVERSED : doubt(entry.open));
+    }
+
+    // Only its place shows what a counter-entry in a list is for.
+    private void claimPreceding(int undo, List<Entry> steps, Cells unclaimed) {
+        var before = before(undo);
+        if (!before.isEmpty() && !undos.get(undo).isOfBranches()) {
+            var its = steps.stream()
+                    .flatMap(one -> one.footprint.cells().stream())
+                    .collect(Collectors.toSet());
+            unclaimed.claim(
+                    before.getLast(),
+                    (cell, written) -> its.contains(cell) && !cell.overwrites() && !cell.isComparableTo(written));
         }
     }
 
@@ -180,10 +220,16 @@ final class Reversal {
 
     // --- by the place of the undo
 
+    /** Returns the effects between an undo and the previous one. */
+    private List<Entry> before(int undo) {
+        return effects.subList(
+                undo == 0 ? 0 : undos.get(undo - 1).position(), undos.get(undo).position());
+    }
+
     /** Returns the effect that an undo follows, with those of the same action before it. One that follows none is for the next ones. */
     private List<Entry> beside(int undo) {
         int position = undos.get(undo).position();
-        var before = effects.subList(undo == 0 ? 0 : undos.get(undo - 1).position(), position);
+        var before = before(undo);
         var after = effects.subList(
                 position, undo + 1 == undos.size() ? own : undos.get(undo + 1).position());
         var nearestFirst = before.isEmpty() ? after : before.reversed();

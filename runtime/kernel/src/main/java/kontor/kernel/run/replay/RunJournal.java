@@ -90,8 +90,8 @@ public final class RunJournal {
     /** Null unless the run is a batch that has lost a message. */
     private @Nullable EarlierWork earlier;
 
-    /** Null unless the run was compensated, and is retried. */
-    private final @Nullable RetriedSaga retried;
+    /** Null unless the run or its batch was compensated, and is retried. */
+    private @Nullable RetriedSaga retried;
 
     private Lineup lineup = Lineup.FIRST;
     private Verdict.@Nullable Again repeatedCall;
@@ -129,7 +129,7 @@ public final class RunJournal {
         this.windDown = new WindDown(ticket, host);
         this.levels = levels;
         this.compensations = new Compensations(ticket.steps(), levels.prefix());
-        this.retried = RetriedSaga.of(ticket, rule, code);
+        this.retried = RetriedSaga.of(ticket, rule, code, List.of());
         this.personal = new PersonalSteps(ticket, levels, host);
         this.secrets = new KeptSecrets(host, levels, personal, lostSecrets);
         levels.prefix().forEach(step -> recorded.put(step.index(), step));
@@ -185,6 +185,11 @@ public final class RunJournal {
     public void follow(EarlierWork work, Lineup current) {
         earlier = work;
         lineup = current;
+    }
+
+    /** From now on, the effects of the cancelled runs whose compensated batch this run has taken over count as its own. */
+    public void inherit(Ticket ticket, String rule, Model code, List<SagaEffect> effects) {
+        retried = RetriedSaga.of(ticket, rule, code, effects);
     }
 
     @Nullable

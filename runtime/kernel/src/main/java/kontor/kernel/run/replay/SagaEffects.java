@@ -28,15 +28,24 @@ public final class SagaEffects {
                 .add(effect));
     }
 
-    /** Returns those of a run's own steps, up to its last compensation. */
-    static SagaEffects beforeRetry(String run, List<StepRecord> steps, Model code) {
+    /**
+     * Returns those of a run's own steps, up to its last compensation.
+     *
+     * @param inherited those of the cancelled runs whose batch it has taken over
+     */
+    public static List<SagaEffect> beforeRetry(
+            String run, List<StepRecord> steps, Model code, List<SagaEffect> inherited) {
         var marker = Undo.lastDone(steps);
-        var compensated = marker == null
-                ? List.<StepRecord>of()
-                : steps.stream()
-                        .filter(step -> step.index() < Undo.next(marker))
-                        .toList();
-        return new SagaEffects(compensated.isEmpty() ? List.of() : of(run, compensated, code, _ -> List.of()));
+        return marker == null
+                ? inherited
+                : of(
+                        run,
+                        steps.stream()
+                                .filter(step -> step.index() < Undo.next(marker))
+                                .toList(),
+                        code,
+                        _ -> List.of(),
+                        inherited);
     }
 
     /**
@@ -46,8 +55,17 @@ public final class SagaEffects {
      */
     public static List<SagaEffect> of(
             String run, List<StepRecord> recorded, Model model, Function<StepRecord, List<SagaEffect>> started) {
+        return of(run, recorded, model, started, List.of());
+    }
+
+    private static List<SagaEffect> of(
+            String run,
+            List<StepRecord> recorded,
+            Model model,
+            Function<StepRecord, List<SagaEffect>> started,
+            List<SagaEffect> inherited) {
         var steps = new StepMatch(model).inOwnNames(StepKind.taken(recorded));
-        List<SagaEffect> effects = List.of();
+        var effects = inherited;
         while (!steps.isEmpty()) {
             int next = steps.stream()
                     .filter(StepKind.UNDONE::is)

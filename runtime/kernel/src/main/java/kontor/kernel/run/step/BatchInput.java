@@ -3,7 +3,9 @@ package kontor.kernel.run.step;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
@@ -15,11 +17,14 @@ import kontor.kernel.run.JointUndo;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.replay.EarlierWork;
 import kontor.kernel.run.replay.Lineup;
 import kontor.kernel.run.replay.Mentions;
 import kontor.kernel.run.replay.RunJournal;
+import kontor.kernel.run.replay.SagaEffect;
+import kontor.kernel.run.replay.SagaEffects;
 import kontor.kernel.run.replay.StepMatch;
 import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.replay.Values;
@@ -29,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** Makes the list for the body of a batch, and lines the batch up again if it has lost a message since its last attempt. */
 public final class BatchInput {
     private final Ticket ticket;
+    private final String rule;
     private final Steps steps;
     private final RunJournal journal;
     private final RunHost host;
@@ -39,8 +45,9 @@ public final class BatchInput {
     private @Nullable Roster roster;
     private int size;
 
-    public BatchInput(Ticket ticket, Steps steps, RunHost host) {
+    public BatchInput(Ticket ticket, String rule, Steps steps, RunHost host) {
         this.ticket = ticket;
+        this.rule = rule;
         this.steps = steps;
         this.journal = steps.journal();
         this.host = host;
@@ -72,8 +79,8 @@ public final class BatchInput {
         steps.read(StepKind.BATCH, "", Wire.tree(lineup), _ -> new Done(members));
         // Recorded, because retention may delete the other messages while this run sleeps.
         var recorded = Values.done(steps.read(StepKind.PAYLOADS, own.type(), Json.object(), _ -> payloads()));
-        if (isLive && (lineup.again() || !lineup.after().isEmpty())) {
-            journal.follow(earlierWork(start, lineup), lineup);
+        if (isLive) {
+            followEarlierWork(start, lineup);
         }
 
         var payloads = Json.list();
@@ -170,17 +177,39 @@ public final class BatchInput {
         return new Done(payloads);
     }
 
-    private EarlierWork earlierWork(int start, Lineup lineup) {
+    // After this run's own compensation, only its first line-up names the runs whose batch it has taken over.
+    private void followEarlierWork(int start, Lineup lineup) {
+        var predecessors = new LinkedHashMap<String, List<StepRecord>>();
+        List<SagaEffect> compensated = List.of();
+        for (var run : Lineup.of(journal.recordedAt(0)).after()) {
+            var stored = host.await(host.store().parked(run));
+            if (stored.isPresent()) {
+                predecessors.put(run, stored.get().steps());
+                compensated = SagaEffects.beforeRetry(run, stored.get().steps(), steps.code(), compensated);
+            }
+        }
+        if (!compensated.isEmpty()) {
+            journal.inherit(ticket, rule, steps.code(), compensated);
+        }
+        if (lineup.again() || !lineup.after().isEmpty()) {
+            journal.follow(earlierWork(start, lineup, predecessors), lineup);
+        }
+    }
+
+    private EarlierWork earlierWork(int start, Lineup lineup, Map<String, List<StepRecord>> predecessors) {
         var departed = roster().departed();
         var mayQuote = departed.stream().anyMatch(Roster::isForgotten)
                 || !(lineup.after().isEmpty() || host.model().personal().isEmpty());
         var work = new EarlierWork(new Mentions(roster().present(), departed), mayQuote);
         var match = new StepMatch(steps.code());
         for (var run : lineup.after()) {
-            var stored = host.await(host.store().parked(run));
-            stored.ifPresentOrElse(found -> work.add(run, match.inOwnNames(found.steps())), work::doubtAll);
-            if (stored.isPresent()
-                    && JointUndo.pending(stored.get().steps()).stream().anyMatch(one -> one.pages() > 0)) {
+            var stored = predecessors.get(run);
+            if (stored == null) {
+                work.doubtAll();
+                continue;
+            }
+            work.add(run, match.inOwnNames(stored));
+            if (JointUndo.pending(stored).stream().anyMatch(one -> one.pages() > 0)) {
                 cancelledSagas.add(run);
             }
         }
