@@ -207,7 +207,7 @@ public final class KernelRun implements Run {
             return steps.message();
         }
         if (rule.flow().collect() instanceof FlowControl.Batch) {
-            batch = new BatchInput(ticket, rule.name(), steps, host);
+            batch = new BatchInput(ticket, steps, host);
             return batch.load();
         }
         // After a compensation no step is replayed, so nothing else would notice that the other messages are left out.

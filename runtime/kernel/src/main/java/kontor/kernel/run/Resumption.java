@@ -83,8 +83,7 @@ public final class Resumption implements Trial {
     }
 
     // The outcome of a business's own code is recorded before anything follows it, and so are the payloads of a batch.
-    // A run
-    // that was cut off before one of these has done no more.
+    // A run that was cut off before one of these has done no more.
     private static boolean mayHaveUnrecordedEffect(Ticket ticket) {
         var steps = ticket.steps();
         var last = steps.isEmpty() ? null : steps.getLast();

@@ -64,6 +64,7 @@ public final class RunJournal {
     private static final End CANCELLED = new End.Stopped(Code.CANCELLED_WITH_UNDO, "the run was cancelled");
 
     private final RunRecord run;
+    private final String rule;
     private final RunHost host;
     private final EachLevels levels;
     private final Compensations compensations;
@@ -124,6 +125,7 @@ public final class RunJournal {
         this.hasOwnCode = trial != null && code.keptRuleOf(ticket.run()) != null;
         this.isOtherCode = hasOwnCode || (trial != null && mayDiffer(code, ticket.run()));
         this.run = ticket.run();
+        this.rule = rule;
         this.host = host;
         this.lostSecrets = new LostSecrets(rule, code.analysis(), host);
         this.windDown = new WindDown(ticket, host);
@@ -188,7 +190,7 @@ public final class RunJournal {
     }
 
     /** From now on, the effects of the cancelled runs whose compensated batch this run has taken over count as its own. */
-    public void inherit(Ticket ticket, String rule, Model code, List<SagaEffect> effects) {
+    public void inherit(Ticket ticket, Model code, List<SagaEffect> effects) {
         retried = RetriedSaga.of(ticket, rule, code, effects);
     }
 

@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 /** Makes the list for the body of a batch, and lines the batch up again if it has lost a message since its last attempt. */
 public final class BatchInput {
     private final Ticket ticket;
-    private final String rule;
     private final Steps steps;
     private final RunJournal journal;
     private final RunHost host;
@@ -45,9 +44,8 @@ public final class BatchInput {
     private @Nullable Roster roster;
     private int size;
 
-    public BatchInput(Ticket ticket, String rule, Steps steps, RunHost host) {
+    public BatchInput(Ticket ticket, Steps steps, RunHost host) {
         this.ticket = ticket;
-        this.rule = rule;
         this.steps = steps;
         this.journal = steps.journal();
         this.host = host;
@@ -189,7 +187,7 @@ public final class BatchInput {
             }
         }
         if (!compensated.isEmpty()) {
-            journal.inherit(ticket, rule, steps.code(), compensated);
+            journal.inherit(ticket, steps.code(), compensated);
         }
         if (lineup.again() || !lineup.after().isEmpty()) {
             journal.follow(earlierWork(start, lineup, predecessors), lineup);
