@@ -232,6 +232,18 @@ class SagaRetryTest {
                 })
                 .batch(3, seconds(5))
                 .retry(Retry.never());
+
+        final Rule earnsLater = onBatch($.Tally.dozed, hits -> {
+                    reserve();
+                    if (hits.size() < 3) {
+                        tell("warn");
+                    }
+                    hits.forEach(hit -> db.upsert($.Tally, hit.other(), $.Tally.late.plus(10)));
+                    sleep(minutes(1));
+                    tell("ship");
+                })
+                .batch(3, seconds(5))
+                .retry(Retry.never());
     }
 
     @ParameterizedTest
@@ -258,11 +270,15 @@ class SagaRetryTest {
         });
     }
 
+    private static void sendBatch(FlowStage stage, Verb<Tally.Hit> verb) {
+        stage.submit("a", verb, new Tally.Hit("t", "a", 0));
+        stage.submit("b", verb, new Tally.Hit("t", "b", 0));
+        stage.send("c", verb, new Tally.Hit("t", "c", 0));
+    }
+
     private static void failBatchAndCancelItsFirstRun(FlowStage stage) {
         stage.downFor = "ship";
-        stage.submit("a", $.Tally.hit, new Tally.Hit("t", "a", 0));
-        stage.submit("b", $.Tally.hit, new Tally.Hit("t", "b", 0));
-        stage.send("c", $.Tally.hit, new Tally.Hit("t", "c", 0));
+        sendBatch(stage, $.Tally.hit);
         stage.operate("a", Operation.CANCEL);
     }
 
@@ -296,6 +312,44 @@ class SagaRetryTest {
             stage.operate("c", Operation.RETRY);
 
             assertBatchHasEarnedOnce(stage);
+        });
+    }
+
+    /** The first run earns and is cancelled in its sleep. The second takes over, and is compensated before it comes to the points. */
+    private static void compensateSecondRunEarly(FlowStage stage) {
+        sendBatch(stage, $.Tally.dozed);
+        stage.downFor = "warn";
+        stage.operate("a", Operation.CANCEL);
+        assertThat(stage.states("b")).containsExactly(RunState.FAILED);
+        stage.downFor = null;
+    }
+
+    @Test
+    void theEffectsOfACancelledRunStayKeptIfItsSuccessorIsCompensatedBeforeThem() {
+        withCrashAtEveryStep(Batched.class, stage -> {
+            compensateSecondRunEarly(stage);
+            stage.operate("b", Operation.RETRY);
+            stage.after(minutes(2));
+
+            assertBatchHasEarnedOnce(stage);
+        });
+    }
+
+    @Test
+    void theSuccessorAsksOnceRetentionHasDeletedTheCancelledRun() {
+        withoutCrash(Batched.class, stage -> {
+            compensateSecondRunEarly(stage);
+            stage.after(days(40));
+            await(stage.store.prune(Rehearsal.START.plus(days(10))));
+            assertThat(await(stage.store.message("a"))).isEmpty();
+
+            stage.operate("b", Operation.RETRY);
+
+            assertThat(Objects.requireNonNull(stage.run("b").error()).code()).isEqualTo("KON-5302");
+            assertThat(state(stage, "b").path("late").asLong()).isEqualTo(10);
+            stage.operate("b", Operation.RETRY);
+            stage.after(minutes(2));
+            assertThat(stage.states("b", "c")).containsOnly(RunState.COMPLETED);
         });
     }
 

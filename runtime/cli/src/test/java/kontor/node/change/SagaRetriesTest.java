@@ -62,6 +62,12 @@ class SagaRetriesTest {
                     undo(() -> send($.Refund.process, new Refund.Process(null, m.id(), money("20"))));
                     ship(m.id());
                 }).retry(Retry.never());
+                final Rule batched = onBatch($.Member.batched, all -> {
+                    all.forEach(m -> earn(m.member()));
+                    db.update($.Member, "stock", $.Member.reserved.plus(2));
+                    undo(() -> db.update($.Member, "stock", $.Member.reserved.minus(1)));
+                    ship("stock");
+                }).batch(3, minutes(10)).retry(Retry.never());
                 final Rule order = on($.Member.order, m -> {
                     earn(m.id());
                     ship(m.id());
@@ -81,6 +87,7 @@ class SagaRetriesTest {
         club = Sources.of("club", "Club").type("club.Member", """
                         @Noun public record Member(String id, long points, long reserved, boolean open) {
                             @Verb({"plain", "told", "held", "released", "forked", "asked", "paid"}) public record Job(String id) {}
+                            @Verb public record Batched(@Subject String stock, String member) {}
                             @Verb(value = "order", reply = Order.class) public record Order(String id) {}
                         }""").type("club.Club", RULES);
         stage = new Stage(folder, club.jar(folder), "kontor.shards = 8");
@@ -122,6 +129,34 @@ class SagaRetriesTest {
         command("retry", "--rule", "Club.plain", "--state", "failed", "--yes");
 
         assertThat(pointsAndStockAfter(run, "a")).containsExactly(10L, 1L);
+    }
+
+    @Test
+    void eachRunOfABatchLeadsToTheQuestionOfTheRunThatExecutesIt() {
+        var ids = List.of("first", "second", "third");
+        Stream.concat(ids.stream(), Stream.of("stock"))
+                .forEach(id -> operator.write(
+                        "POST", "/db/Member", "{'id':'" + id + "','points':0,'reserved':0,'open':false}"));
+        var runs = ids.stream()
+                .map(id -> operator.send("Member.batched", "{'stock':'stock','member':'" + id + "'}"))
+                .toList();
+        operator.awaitState(runs.getLast(), "failed");
+        operator.write("PATCH", "/db/Member/stock", "{'open':true}");
+        var question = "step 5 (update Member) of run " + runs.getFirst();
+
+        for (int cancelled = 0; cancelled < 2; cancelled++) {
+            var successor = runs.get(cancelled + 1);
+            operator.write("POST", "/runs/" + runs.get(cancelled) + "/cancel", "");
+            await(() -> operator.get("/runs/" + successor).at("/steps/0/target").asText(), String::isEmpty);
+            operator.write("POST", "/runs/" + successor + "/retry", "");
+            await(() -> operator.get("/runs/" + successor).toString(), run -> run.contains(question));
+
+            await(() -> operator.get("/runs/" + runs.getLast()).toString(), run -> run.contains("KON-5112"));
+            assertThat(command("retry", runs.getLast())).contains("KON-1412", question, "--effects keep");
+        }
+
+        command("retry", runs.getLast(), "--effects", "keep");
+        assertThat(pointsAndStockAfter(runs.getLast(), "third")).containsExactly(10L, 0L);
     }
 
     @Test

@@ -64,6 +64,12 @@ public final class BatchSteps {
         return !steps.isEmpty() && StepKind.BATCH.is(steps.getFirst());
     }
 
+    /** Whether a run is in a batch, and has executed none of it: it follows another run, or has not recorded the payloads yet. */
+    @ApiStatus.Internal
+    public static boolean hasOnlyJoined(List<StepRecord> steps) {
+        return steps.size() == 1 && isInBatch(steps);
+    }
+
     /** Returns the only step of a member, which names the run that executes its batch. */
     public static StepRecord following(Leader leader, Instant at) {
         var request = Json.object().put("shard", leader.shard()).put("generation", leader.generation());

@@ -89,8 +89,7 @@ public final class Resumption implements Trial {
         var last = steps.isEmpty() ? null : steps.getLast();
         boolean isInOwnCode =
                 last != null && last.outcome() == null && StepKind.of(last).isOwnCode();
-        boolean lacksPayloads = steps.size() == 1 && BatchSteps.isInBatch(steps);
-        return ticket.interrupted() && !isInOwnCode && !lacksPayloads;
+        return ticket.interrupted() && !isInOwnCode && !BatchSteps.hasOnlyJoined(steps);
     }
 
     @Override

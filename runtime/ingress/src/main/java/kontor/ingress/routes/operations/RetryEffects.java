@@ -13,6 +13,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.RunWithSteps;
+import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -77,7 +78,8 @@ record RetryEffects(
     }
 
     /** Refuses a retry that needs a confirmation and lacks it. */
-    void require(RunRecord run, @Nullable Effects confirmed) {
+    void require(RunWithSteps found, @Nullable Effects confirmed) {
+        var run = found.run();
         if (!repeated.isEmpty() && (confirmed == null || confirmed == Effects.KEEP)) {
             var named = Stream.concat(unsure.stream(), repeated.stream()).toList();
             throw refusal(
@@ -89,16 +91,12 @@ record RetryEffects(
             throw refusal("a retry begins at the top of the rule, and the compensation may or may not have reversed "
                     + names(unsure, run) + ". " + Effects.ADVICE);
         }
+        // The other runs of a batch show only the code of the question. The run that executes it asks.
         if (confirmed == null
                 && run.error() != null
-                && Code.RETRY_MAY_REPEAT.is(run.error().code())) {
-            // The other runs of a batch have only the code of the question.
-            var question = run.error().detail();
-            throw refusal(
-                    question.contains("--effects")
-                            ? question
-                            : "an earlier retry of its batch has stopped before an effect that may not have been reversed. "
-                                    + Effects.ADVICE);
+                && Code.RETRY_MAY_REPEAT.is(run.error().code())
+                && !BatchSteps.hasOnlyJoined(found.steps())) {
+            throw refusal(run.error().detail());
         }
     }
 

@@ -82,7 +82,7 @@ final class RunBranches {
         if (!RetryEffects.mayBeRetried(found.run())) {
             return;
         }
-        RetryEffects.of(found, store, model.get()).require(found.run(), effects);
+        RetryEffects.of(found, store, model.get()).require(found, effects);
         var batch = Stream.ofNullable(MergedRun.batchOf(found.run().result()))
                 .filter(id -> !id.equals(found.run().id()));
         Stream.concat(Branches.toRetry(found.steps()).stream(), batch)

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -33,8 +34,7 @@ public final class SagaEffects {
      *
      * @param inherited those of the cancelled runs whose batch it has taken over
      */
-    public static List<SagaEffect> beforeRetry(
-            String run, List<StepRecord> steps, Model code, List<SagaEffect> inherited) {
+    static List<SagaEffect> beforeRetry(String run, List<StepRecord> steps, Model code, List<SagaEffect> inherited) {
         var marker = Undo.lastDone(steps);
         return marker == null
                 ? inherited
@@ -46,6 +46,25 @@ public final class SagaEffects {
                         code,
                         _ -> List.of(),
                         inherited);
+    }
+
+    /**
+     * Returns the effects of the cancelled runs whose batch a run has taken over, up to the last compensation of any of them or of that
+     * run. {@link EarlierWork} matches the later ones.
+     *
+     * @param predecessors their steps by their ids, oldest first
+     */
+    public static List<SagaEffect> inherited(
+            SequencedMap<String, List<StepRecord>> predecessors, List<StepRecord> own, Model code) {
+        List<SagaEffect> all = List.of();
+        List<SagaEffect> compensated = List.of();
+        for (var run : predecessors.entrySet()) {
+            if (Undo.lastDone(run.getValue()) != null) {
+                compensated = beforeRetry(run.getKey(), run.getValue(), code, all);
+            }
+            all = of(run.getKey(), run.getValue(), code, _ -> List.of(), all);
+        }
+        return Undo.lastDone(own) == null ? compensated : all;
     }
 
     /**

@@ -23,7 +23,6 @@ import kontor.kernel.run.replay.EarlierWork;
 import kontor.kernel.run.replay.Lineup;
 import kontor.kernel.run.replay.Mentions;
 import kontor.kernel.run.replay.RunJournal;
-import kontor.kernel.run.replay.SagaEffect;
 import kontor.kernel.run.replay.SagaEffects;
 import kontor.kernel.run.replay.StepMatch;
 import kontor.kernel.run.replay.Steps;
@@ -177,20 +176,21 @@ public final class BatchInput {
 
     // After this run's own compensation, only its first line-up names the runs whose batch it has taken over.
     private void followEarlierWork(int start, Lineup lineup) {
+        var cancelled = Lineup.of(journal.recordedAt(0)).after();
         var predecessors = new LinkedHashMap<String, List<StepRecord>>();
-        List<SagaEffect> compensated = List.of();
-        for (var run : Lineup.of(journal.recordedAt(0)).after()) {
-            var stored = host.await(host.store().parked(run));
-            if (stored.isPresent()) {
-                predecessors.put(run, stored.get().steps());
-                compensated = SagaEffects.beforeRetry(run, stored.get().steps(), steps.code(), compensated);
+        cancelled.forEach(
+                run -> host.await(host.store().parked(run)).ifPresent(found -> predecessors.put(run, found.steps())));
+        var inherited = SagaEffects.inherited(predecessors, ticket.steps(), steps.code());
+        if (!inherited.isEmpty()) {
+            journal.inherit(ticket, steps.code(), inherited);
+        }
+        boolean lacksRecords = predecessors.size() < cancelled.size();
+        if (lineup.again() || !lineup.after().isEmpty() || lacksRecords) {
+            var work = earlierWork(start, lineup, predecessors);
+            if (lacksRecords) {
+                work.doubtAll();
             }
-        }
-        if (!compensated.isEmpty()) {
-            journal.inherit(ticket, steps.code(), compensated);
-        }
-        if (lineup.again() || !lineup.after().isEmpty()) {
-            journal.follow(earlierWork(start, lineup, predecessors), lineup);
+            journal.follow(work, lineup);
         }
     }
 
@@ -201,11 +201,7 @@ public final class BatchInput {
         var work = new EarlierWork(new Mentions(roster().present(), departed), mayQuote);
         var match = new StepMatch(steps.code());
         for (var run : lineup.after()) {
-            var stored = predecessors.get(run);
-            if (stored == null) {
-                work.doubtAll();
-                continue;
-            }
+            var stored = predecessors.getOrDefault(run, List.of());
             work.add(run, match.inOwnNames(stored));
             if (JointUndo.pending(stored).stream().anyMatch(one -> one.pages() > 0)) {
                 cancelledSagas.add(run);
