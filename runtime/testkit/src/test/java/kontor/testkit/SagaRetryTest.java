@@ -233,6 +233,29 @@ class SagaRetryTest {
                 .batch(3, seconds(5))
                 .retry(Retry.never());
 
+        final Rule announces = onBatch($.Tally.echoed, hits -> {
+                    tell("first " + hits.getFirst().other());
+                    hits.forEach(hit -> tell("book " + hit.other()));
+                    sleep(minutes(1));
+                })
+                .batch(3, seconds(5));
+
+        final Rule notifies = onBatch($.Tally.listened, hits -> {
+                    hits.forEach(hit -> tell("notify " + hit.other()));
+                    reserve();
+                    tell("ship " + hits.stream().map(Tally.Hit::other).toList());
+                })
+                .batch(3, seconds(5))
+                .retry(Retry.never());
+
+        final Rule earnsAtOnce = onBatch($.Tally.claimed, hits -> {
+                    db.atomically(tx -> hits.forEach(hit -> tx.upsert($.Tally, hit.other(), $.Tally.late.plus(10))));
+                    reserve();
+                    tell("ship");
+                })
+                .batch(3, seconds(5))
+                .retry(Retry.never());
+
         final Rule earnsLater = onBatch($.Tally.dozed, hits -> {
                     reserve();
                     if (hits.size() < 3) {
@@ -350,6 +373,68 @@ class SagaRetryTest {
             stage.operate("b", Operation.RETRY);
             stage.after(minutes(2));
             assertThat(stage.states("b", "c")).containsOnly(RunState.COMPLETED);
+        });
+    }
+
+    @Test
+    void aChoiceThatAMemberHasPassedOnDoesNotHoldWhenItTakesOverAfterAnotherCompensation() {
+        withCrashAtEveryStep(Batched.class, stage -> {
+            failBatchAndCancelItsFirstRun(stage);
+            stage.retry("c", Effects.REPEAT_ALL);
+            stage.operate("b", Operation.CANCEL);
+            stage.downFor = null;
+            stage.operate("c", Operation.RETRY);
+
+            assertThat(stage.states("c")).containsExactly(RunState.COMPLETED);
+            assertThat(state(stage, "c").path("late").asLong()).isEqualTo(20);
+        });
+    }
+
+    @Test
+    void aCallForTheNewFirstMessageIsNotTakenForAnotherCallOfThatMessage() {
+        withoutCrash(Batched.class, stage -> {
+            sendBatch(stage, $.Tally.echoed);
+            stage.operate("a", Operation.CANCEL);
+            assertThat(Objects.requireNonNull(stage.run("b").error()).code()).isEqualTo("KON-5302");
+
+            stage.operate("b", Operation.RETRY);
+
+            assertThat(stage.accepted).containsExactly("first a", "book a", "book b", "book c", "first b");
+        });
+    }
+
+    @Test
+    void theCallOfAMessageThatHasLeftIsNotKeptInPlaceOfACallThatWasNeverMade() {
+        for (var cancelled : List.of("a", "b")) {
+            withoutCrash(Batched.class, stage -> {
+                stage.downFor = "ship";
+                sendBatch(stage, $.Tally.listened);
+                stage.operate(cancelled, Operation.CANCEL);
+                stage.downFor = null;
+                stage.operate("c", Operation.RETRY);
+
+                stage.retry("c", Effects.KEEP);
+                assertThat(stage.states("c")).containsExactly(RunState.FAILED);
+                stage.retry("c", Effects.REPEAT);
+
+                var rest = cancelled.equals("a") ? "ship [b, c]" : "ship [a, c]";
+                assertThat(stage.accepted).containsExactly("notify a", "notify b", "notify c", rest);
+            });
+        }
+    }
+
+    @Test
+    void aTransactionForTheWholeListMayBeKeptForTheShorterOne() {
+        withoutCrash(Batched.class, stage -> {
+            stage.downFor = "ship";
+            sendBatch(stage, $.Tally.claimed);
+            stage.operate("a", Operation.CANCEL);
+            stage.downFor = null;
+            stage.operate("c", Operation.RETRY);
+
+            stage.retry("c", Effects.KEEP);
+
+            assertBatchHasEarnedOnce(stage);
         });
     }
 

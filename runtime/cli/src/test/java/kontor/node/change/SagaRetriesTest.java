@@ -68,6 +68,10 @@ class SagaRetriesTest {
                     undo(() -> db.update($.Member, "stock", $.Member.reserved.minus(1)));
                     ship("stock");
                 }).batch(3, minutes(10)).retry(Retry.never());
+                final Rule counted = onBatch($.Member.counted, all -> {
+                    step("count", Integer.class, key -> all.size());
+                    sleep(days(1));
+                }).batch(2, minutes(10));
                 final Rule order = on($.Member.order, m -> {
                     earn(m.id());
                     ship(m.id());
@@ -87,7 +91,7 @@ class SagaRetriesTest {
         club = Sources.of("club", "Club").type("club.Member", """
                         @Noun public record Member(String id, long points, long reserved, boolean open) {
                             @Verb({"plain", "told", "held", "released", "forked", "asked", "paid"}) public record Job(String id) {}
-                            @Verb public record Batched(@Subject String stock, String member) {}
+                            @Verb({"batched", "counted"}) public record Batched(@Subject String stock, String member) {}
                             @Verb(value = "order", reply = Order.class) public record Order(String id) {}
                         }""").type("club.Club", RULES);
         stage = new Stage(folder, club.jar(folder), "kontor.shards = 8");
@@ -157,6 +161,19 @@ class SagaRetriesTest {
 
         command("retry", runs.getLast(), "--effects", "keep");
         assertThat(pointsAndStockAfter(runs.getLast(), "third")).containsExactly(10L, 0L);
+    }
+
+    @Test
+    void aBatchThatCannotTellWhatIsDoneRefusesToKeepItsEffects() {
+        var first = operator.send("Member.counted", "{'stock':'counted','member':'first'}");
+        var second = operator.send("Member.counted", "{'stock':'counted','member':'second'}");
+        operator.awaitState(first, "sleeping");
+        operator.write("POST", "/runs/" + first + "/cancel", "");
+        operator.awaitState(second, "failed");
+
+        assertThat(command("retry", second, "--effects", "keep")).contains("KON-1412", "cannot keep them");
+        command("retry", second);
+        operator.awaitState(second, "sleeping");
     }
 
     @Test

@@ -91,6 +91,13 @@ record RetryEffects(
             throw refusal("a retry begins at the top of the rule, and the compensation may or may not have reversed "
                     + names(unsure, run) + ". " + Effects.ADVICE);
         }
+        if (confirmed == Effects.KEEP
+                && run.error() != null
+                && Code.BATCH_MAY_REPEAT.is(run.error().code())) {
+            throw refusal(
+                    "the batch cannot tell which of its steps are done, so it cannot keep them. Retry without --effects to"
+                            + " carry out all steps in doubt, or do what is left manually and cancel each run of the batch");
+        }
         // The other runs of a batch show only the code of the question. The run that executes it asks.
         if (confirmed == null
                 && run.error() != null

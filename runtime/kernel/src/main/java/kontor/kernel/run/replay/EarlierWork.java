@@ -367,7 +367,7 @@ public final class EarlierWork {
             return mentions.isOfPresentSubject(step.target())
                     || (mentions.areAll(about) && !doneForSome.contains(action(step.kind(), step.target())));
         }
-        return !about.isEmpty()
-                && about.equals(mentions.present(mentions.in(step.target(), StepArguments.without(step))));
+        // Another request for the very same messages may be another step, such as one for the first element alone.
+        return mentions.hasShortened(step, about);
     }
 }

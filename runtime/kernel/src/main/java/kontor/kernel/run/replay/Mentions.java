@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.message.Message;
+import kontor.kernel.run.StepArguments;
+import kontor.kernel.run.StepRecord;
 
 /** Tells which messages of a batch a step is about, by the words that only one of them has. */
 public final class Mentions {
@@ -43,6 +45,12 @@ public final class Mentions {
     /** Those of these messages that are still in the batch. */
     Set<JsonNode> present(Set<JsonNode> messages) {
         return messages.stream().filter(present::contains).collect(Collectors.toSet());
+    }
+
+    /** Whether an earlier step was made for the messages of a new one, and for others that have left the batch. */
+    boolean hasShortened(StepRecord earlier, Set<JsonNode> about) {
+        var named = in(earlier.target(), StepArguments.without(earlier));
+        return !about.isEmpty() && named.size() > about.size() && about.equals(present(named));
     }
 
     /** Whether a step with these messages is certainly about the whole list, and not about one of its elements. */

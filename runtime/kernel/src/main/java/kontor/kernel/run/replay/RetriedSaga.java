@@ -32,12 +32,28 @@ final class RetriedSaga {
                     + " would repeat it. Retry with --effects repeat (HTTP: ?effects=repeat) to make all writes in doubt again,"
                     + " or do what is left manually and cancel each run of the batch";
 
+    private static final String KEEP_OR_REPEAT =
+            "If both serve the same purpose, retry with --effects keep (HTTP: ?effects=keep): the new step is then not carried out,"
+                    + " and gets the earlier result. To carry it out, retry with --effects repeat";
+
+    private static final String NEW_ID =
+            "The earlier step cannot stand for it, because this one may have a new id or token.";
+
+    private static final String FOR_OTHER_MESSAGES =
+            "The earlier step cannot stand for it, because it may belong to a message that has left the batch.";
+
+    private static final String REPEAT_OR_CANCEL =
+            " Retry with --effects repeat (HTTP: ?effects=repeat) to carry out the new step, or cancel the run, with --undo unless it is a batch";
+
     private final String run;
     private final String rule;
     private final SagaEffects earlier;
     private final StepMatch match;
     private final Model code;
     private final @Nullable Effects confirmed;
+
+    /** Null unless the run is a batch that has lost a message. */
+    private final @Nullable Mentions mentions;
 
     /** The call at which the last pass has failed, if it has failed at one. */
     private final List<StepRecord> cutOff;
@@ -54,7 +70,9 @@ final class RetriedSaga {
         record Ask(End end) implements Decision {}
     }
 
-    private RetriedSaga(Ticket ticket, String rule, Model code, List<SagaEffect> inherited) {
+    private RetriedSaga(
+            Ticket ticket, String rule, Model code, List<SagaEffect> inherited, @Nullable Mentions mentions) {
+        this.mentions = mentions;
         this.run = ticket.run().id();
         this.earlier = new SagaEffects(SagaEffects.beforeRetry(run, ticket.steps(), code, inherited));
         this.rule = rule;
@@ -68,10 +86,11 @@ final class RetriedSaga {
     }
 
     /** Returns null for a run that has never been compensated, and has inherited no effects from one that was. */
-    static @Nullable RetriedSaga of(Ticket ticket, String rule, Model code, List<SagaEffect> inherited) {
+    static @Nullable RetriedSaga of(
+            Ticket ticket, String rule, Model code, List<SagaEffect> inherited, @Nullable Mentions mentions) {
         return Undo.lastDone(ticket.steps()) == null && inherited.isEmpty()
                 ? null
-                : new RetriedSaga(ticket, rule, code, inherited);
+                : new RetriedSaga(ticket, rule, code, inherited, mentions);
     }
 
     /**
@@ -101,21 +120,37 @@ final class RetriedSaga {
         if (cutOff.stream().anyMatch(step -> kind.is(step) && isSame.test(step))) {
             return new Decision.CarryOut();
         }
+        var forLongerList = takeForLongerList(action, target, request);
         // With a new id, another entity may serve the same purpose.
-        var other = earlier.remove(action, step -> drawn > 0 || step.target().equals(target));
+        var other = forLongerList != null
+                ? forLongerList
+                : earlier.remove(action, step -> drawn > 0 || step.target().equals(target));
         if (other == null) {
             other = kind.isOwnCode()
                     ? takeRenamed(kind)
                     : takeWriteOfSameData(Footprint.cellsOf(kind, target, request));
         }
-        // A message or call may carry a new id or token, which its receiver would then never get.
-        boolean mayCarryNew = drawn > 0 && kind.written(target, request).isEmpty();
         if (other == null || (other.fate() == Fate.REVERSED && drawn > 0)) {
             return new Decision.CarryOut();
         }
-        return other.fate() == Fate.REVERSED
-                ? repeat(other)
-                : decideOther(other, !mayCarryNew && mayStandFor(other.step(), kind, target, request, ignoresId));
+        if (other.fate() == Fate.REVERSED) {
+            return repeat(other);
+        }
+        if (mentions != null && forLongerList == null) {
+            return decideOther(other, FOR_OTHER_MESSAGES);
+        }
+        // A message or call may carry a new id or token, which its receiver would then never get.
+        boolean mayCarryNew = drawn > 0 && kind.written(target, request).isEmpty();
+        return decideOther(
+                other, !mayCarryNew && mayStandFor(other.step(), kind, target, request, ignoresId) ? null : NEW_ID);
+    }
+
+    private @Nullable SagaEffect takeForLongerList(String action, String target, JsonNode request) {
+        if (!(mentions instanceof Mentions batch)) {
+            return null;
+        }
+        var about = batch.present(batch.in(target, request));
+        return earlier.remove(action, step -> step.target().equals(target) && batch.hasShortened(step, about));
     }
 
     private @Nullable SagaEffect takeRenamed(StepKind kind) {
@@ -148,7 +183,8 @@ final class RetriedSaga {
         var its = StepKind.of(original);
         return its.answer() == kind.answer()
                 && (ignoresId
-                        || its.written(original.target(), original.request()).equals(kind.written(target, request)));
+                        || its.written(original.target(), original.request())
+                                .containsAll(kind.written(target, request)));
     }
 
     /** Whether the creation has drawn its id itself, so that the body knows it only from the result. */
@@ -187,8 +223,12 @@ final class RetriedSaga {
         return asked.startsWith(effect.describeTo(run));
     }
 
-    // A confirmation counts only for what the operator was told: before the retry, or when the run stopped here.
-    private Decision decideOther(SagaEffect effect, boolean mayKeep) {
+    /**
+     * A confirmation counts only for what the operator was told: before the retry, or when the run stopped here.
+     *
+     * @param obstacle why the earlier step cannot stand for the new one; null if it can
+     */
+    private Decision decideOther(SagaEffect effect, @Nullable String obstacle) {
         boolean wasAsked = wasAsked(effect);
         if (confirmed == Effects.REPEAT && (wasAsked || effect.fate() == Fate.UNSURE)) {
             return new Decision.CarryOut();
@@ -197,16 +237,14 @@ final class RetriedSaga {
         if (Footprint.isErasedWrite(effect.step(), code)) {
             return ask(effect, ERASED);
         }
-        if (confirmed == Effects.KEEP && wasAsked && mayKeep) {
+        if (confirmed == Effects.KEEP && wasAsked && obstacle == null) {
             return new Decision.Keep(effect.step());
         }
         return ask(
                 effect,
                 (effect.fate() == Fate.STANDS ? " was not reversed" : " may not have been reversed")
                         + ", and the retry has come to a similar step with other values. "
-                        + (mayKeep
-                                ? Effects.ADVICE
-                                : "The earlier step cannot stand for it, because this one may have a new id or token. Retry with --effects repeat (HTTP: ?effects=repeat), or cancel the run with --undo"));
+                        + (obstacle == null ? KEEP_OR_REPEAT : obstacle + REPEAT_OR_CANCEL));
     }
 
     private Decision ask(SagaEffect effect, String question) {

@@ -131,7 +131,7 @@ public final class RunJournal {
         this.windDown = new WindDown(ticket, host);
         this.levels = levels;
         this.compensations = new Compensations(ticket.steps(), levels.prefix());
-        this.retried = RetriedSaga.of(ticket, rule, code, List.of());
+        this.retried = RetriedSaga.of(ticket, rule, code, List.of(), null);
         this.personal = new PersonalSteps(ticket, levels, host);
         this.secrets = new KeptSecrets(host, levels, personal, lostSecrets);
         levels.prefix().forEach(step -> recorded.put(step.index(), step));
@@ -189,9 +189,13 @@ public final class RunJournal {
         lineup = current;
     }
 
-    /** From now on, the effects of the cancelled runs whose compensated batch this run has taken over count as its own. */
-    public void inherit(Ticket ticket, Model code, List<SagaEffect> effects) {
-        retried = RetriedSaga.of(ticket, rule, code, effects);
+    /**
+     * Retries a compensated batch that has lost a message.
+     *
+     * @param inherited the effects of the cancelled runs that have executed it, which count as this run's own
+     */
+    public void retryShorter(Ticket ticket, Model code, List<SagaEffect> inherited, Mentions mentions) {
+        retried = RetriedSaga.of(ticket, rule, code, inherited, mentions);
     }
 
     @Nullable
@@ -338,10 +342,12 @@ public final class RunJournal {
 
     private void requireConsent() {
         if (!lineup.repeats()) {
-            finish(new End.Stopped(
-                    Code.BATCH_MAY_REPEAT,
-                    "the batch has lost a message, and may have done its next step (" + kind + " " + target
-                            + ") before that. Look at its steps; retry the run to do it regardless"));
+            finish(
+                    new End.Stopped(
+                            Code.BATCH_MAY_REPEAT,
+                            "the batch has lost a message, and may have done its next step (" + kind + " " + target
+                                    + ") before that. Look at its steps, and at those of a cancelled run that has executed it, unless retention has"
+                                    + " deleted that. A retry carries out this step and all later ones in doubt, even if they were done"));
         }
     }
 

@@ -19,9 +19,9 @@ import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
+import kontor.kernel.run.Undo;
 import kontor.kernel.run.replay.EarlierWork;
 import kontor.kernel.run.replay.Lineup;
-import kontor.kernel.run.replay.Mentions;
 import kontor.kernel.run.replay.RunJournal;
 import kontor.kernel.run.replay.SagaEffects;
 import kontor.kernel.run.replay.StepMatch;
@@ -181,8 +181,9 @@ public final class BatchInput {
         cancelled.forEach(
                 run -> host.await(host.store().parked(run)).ifPresent(found -> predecessors.put(run, found.steps())));
         var inherited = SagaEffects.inherited(predecessors, ticket.steps(), steps.code());
-        if (!inherited.isEmpty()) {
-            journal.inherit(ticket, steps.code(), inherited);
+        boolean wasCompensated = Undo.lastDone(ticket.steps()) != null;
+        if (!inherited.isEmpty() || (wasCompensated && roster().present().size() < members.size())) {
+            journal.retryShorter(ticket, steps.code(), inherited, roster().mentions());
         }
         boolean lacksRecords = predecessors.size() < cancelled.size();
         if (lineup.again() || !lineup.after().isEmpty() || lacksRecords) {
@@ -195,10 +196,9 @@ public final class BatchInput {
     }
 
     private EarlierWork earlierWork(int start, Lineup lineup, Map<String, List<StepRecord>> predecessors) {
-        var departed = roster().departed();
-        var mayQuote = departed.stream().anyMatch(Roster::isForgotten)
+        var mayQuote = roster().departed().stream().anyMatch(Roster::isForgotten)
                 || !(lineup.after().isEmpty() || host.model().personal().isEmpty());
-        var work = new EarlierWork(new Mentions(roster().present(), departed), mayQuote);
+        var work = new EarlierWork(roster().mentions(), mayQuote);
         var match = new StepMatch(steps.code());
         for (var run : lineup.after()) {
             var stored = predecessors.getOrDefault(run, List.of());

@@ -7,6 +7,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.replay.Mentions;
 
 /**
  * The messages of a batch, as the store has them now.
@@ -38,6 +39,10 @@ public record Roster(List<Message> present, List<Message> departed, List<String>
             }
         }
         return roster;
+    }
+
+    Mentions mentions() {
+        return new Mentions(present, departed);
     }
 
     public static boolean isForgotten(Message message) {

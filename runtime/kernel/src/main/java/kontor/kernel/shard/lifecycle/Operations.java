@@ -160,8 +160,12 @@ public final class Operations {
             out.effect(Effect.Operated.refusal(waiter, refusal(run.state(), operation.asked())));
             return false;
         }
-        var active = new ActiveRun(run.operated(operation), read.message(), read.steps());
-        if (Batches.follows(active) && operation.operation() != Operation.CANCEL) {
+        boolean isRelayed = Batches.follows(read) && operation.operation() != Operation.CANCEL;
+        // A confirmation is for the run that executes the batch now. This one may take over after a further
+        // compensation.
+        var recorded = isRelayed ? operation.confirming(null) : operation;
+        var active = new ActiveRun(run.operated(recorded), read.message(), read.steps());
+        if (isRelayed) {
             out.effect(Effect.Operated.done(waiter, batches.relay(active, operation, now, out)));
             return !run.endedWithItsPerson();
         }
