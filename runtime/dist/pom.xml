@@ -261,6 +261,7 @@
             <configuration>
               <systemPropertyVariables>
                 <kontor.archive>${folder}</kontor.archive>
+                <kontor.version>${project.version}</kontor.version>
               </systemPropertyVariables>
             </configuration>
             <executions>

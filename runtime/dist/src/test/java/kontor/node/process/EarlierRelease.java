@@ -44,9 +44,7 @@ record EarlierRelease(Path jar, List<Path> libraries) {
         try (var own = Files.list(released.resolve("libraries"))) {
             own.sorted().forEach(jars::add);
         }
-        for (var coordinates : Files.readAllLines(released.resolve("dependencies.txt"))) {
-            jars.add(MavenRepository.jar(coordinates));
-        }
+        jars.addAll(MavenRepository.jars(Files.readAllLines(released.resolve("dependencies.txt"))));
         var libraries = new ArrayList<>(List.of(released.resolve("vocabulary.jar")));
         libraries.addAll(jars);
         return new EarlierRelease(launcher(jars, scratch.resolve(commit + ".jar")), libraries);
