@@ -133,7 +133,7 @@ final class LegacyEncodings {
             return null;
         }
         var best = readings.getFirst();
-        if (best.charset.equals(WESTERN) && best.words.stream().noneMatch(Spelling::isGarbled)) {
+        if (best.charset.equals(WESTERN) && best.words.stream().noneMatch(Spelling::isGarbled) && !mayBeJapanese()) {
             return best;
         }
         if (words.size() < ENOUGH_WORDS || best.unusual * 10 > words.size()) {
@@ -146,6 +146,13 @@ final class LegacyEncodings {
         var favourite = rivals.getFirst();
         var leads = rivals.size() == 1 || favourite.confidence >= rivals.get(1).confidence + LEAD;
         return leads && favourite.unusual == best.unusual && !favourite.charset.equals(WESTERN) ? favourite : null;
+    }
+
+    // Many first bytes of Shift JIS are quotation marks and dashes in Windows-1252, so a few names can pass for
+    // punctuation.
+    private boolean mayBeJapanese() {
+        return words.size() > 1
+                && readings.stream().anyMatch(one -> one.charset.name().equals("windows-31j") && one.unusual == 0);
     }
 
     /** Returns the most plausible readings, the best first. The usual one is among them, for comparison. */

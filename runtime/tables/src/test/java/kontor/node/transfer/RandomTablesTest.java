@@ -40,7 +40,7 @@ class RandomTablesTest {
     }
 
     private static Seeds seeds() {
-        return Seeds.from(1, SEEDS, 2052816815, 302045285, 163642517, 286647759);
+        return Seeds.from(1, SEEDS, 2052816815, 302045285, 163642517, 286647759, 1836771207);
     }
 
     private ImportFile open(byte[] bytes, ImportOptions options) throws IOException {
