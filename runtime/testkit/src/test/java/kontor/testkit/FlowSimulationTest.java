@@ -121,7 +121,8 @@ class FlowSimulationTest {
     @Test
     @Simulator
     void limitsHoldWhenAPausedNodeIsResumed() {
-        Seeds.first(SEEDS * 3 / 4, 948078470, 1448201761, 1561443807).forEach(seed -> new Life(seed).play(true));
+        Seeds.first(SEEDS * 3 / 4, 948078470, 1448201761, 1561443807, 1627835459)
+                .forEach(seed -> new Life(seed).play(true));
     }
 
     @Test
@@ -377,9 +378,26 @@ class FlowSimulationTest {
                     .allMatch(run -> run.state() == RunState.CANCELLED || begun.contains(run.id()));
             assertThat(of("debounced").filter(run -> run.state() == RunState.COMPLETED && !begun.contains(run.id())))
                     .as("superseded runs, which complete only with the run in their place")
-                    .allMatch(run ->
-                            runs.get(run.result().get("supersededBy").asText()).state() == RunState.COMPLETED);
+                    .allMatch(this::hasCompletedSuccessor);
             checkBatches();
+        }
+
+        // A run that is superseded itself passes the news on before it is read, so a cancellation may still reach it
+        // afterwards.
+        private boolean hasCompletedSuccessor(RunRecord run) {
+            var successor = runs.get(run.result().get("supersededBy").asText());
+            boolean wasCancelledLate = successor.state() == RunState.CANCELLED
+                    && !successor.operations().isEmpty()
+                    && !begun.contains(successor.id())
+                    && of("debounced")
+                            .filter(other -> other.subject().equals(run.subject()))
+                            .dropWhile(other -> !other.id().equals(successor.id()))
+                            .skip(1)
+                            .findFirst()
+                            .filter(next -> next.state() == RunState.COMPLETED
+                                    && !next.endedAt().isAfter(run.endedAt()))
+                            .isPresent();
+            return successor.state() == RunState.COMPLETED || wasCancelledLate;
         }
 
         private List<Long> written() {
