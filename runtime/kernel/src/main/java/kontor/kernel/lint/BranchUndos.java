@@ -6,8 +6,10 @@ import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import kontor.sdk.Rule;
@@ -23,6 +25,7 @@ final class BranchUndos {
     private final ClassFiles files;
     private final List<Method> code;
     private final List<Caveat> warnings = new ArrayList<>();
+    private final Map<String, Boolean> choosing = new HashMap<>();
 
     private record Options(boolean choose) {}
 
@@ -65,7 +68,8 @@ final class BranchUndos {
 
     // Options that are made elsewhere are not followed, so any choice in their class counts.
     private boolean hasChoice(String owner) {
-        return methodsOf(owner).flatMap(BranchUndos::calls).anyMatch(BranchUndos::chooses);
+        return choosing.computeIfAbsent(
+                owner, _ -> methodsOf(owner).flatMap(BranchUndos::calls).anyMatch(BranchUndos::chooses));
     }
 
     /** Follows the calls within the rule's code, and those into other packages as far as {@code beyond} more. */

@@ -31,6 +31,7 @@ final class ClassIndex {
     private final List<String> runtime;
     private final Map<String, Boolean> unread = new HashMap<>();
     private final Map<String, Set<String>> supertypes = new HashMap<>();
+    private final Map<String, List<Method>> declared = new HashMap<>();
     private final Map<MethodKey, Optional<Method>> resolved = new HashMap<>();
     private final List<String> companies = new ArrayList<>();
     private int javaVersion = Integer.MAX_VALUE;
@@ -102,12 +103,20 @@ final class ClassIndex {
 
     /** Returns the methods with code that a class declares; all of them if {@code name} is null. */
     List<Method> methods(String owner, @Nullable String name) {
+        var all = declared.computeIfAbsent(owner, this::readMethods);
+        return name == null
+                ? all
+                : all.stream()
+                        .filter(method -> method.key().name().equals(name))
+                        .toList();
+    }
+
+    private List<Method> readMethods(String owner) {
         var type = type(owner);
         return type == null
                 ? List.of()
                 : type.methods().stream()
-                        .filter(method -> (name == null || method.methodName().equalsString(name))
-                                && method.code().isPresent())
+                        .filter(method -> method.code().isPresent())
                         .map(method -> new Method(MethodKey.of(type, method), type, method))
                         .toList();
     }

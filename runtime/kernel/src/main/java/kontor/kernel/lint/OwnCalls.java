@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,9 @@ final class OwnCalls {
     private final UseIndex uses;
     private final Set<String> own;
     private final Map<String, List<String>> subtypes = new HashMap<>();
+
+    /** Most methods are reached from many rules. */
+    private final Map<Use, List<MethodKey>> targets = new IdentityHashMap<>();
 
     /** The lambdas that initialisers leave in collections, constants and objects. */
     private final List<Use.Lambda> prepared = new ArrayList<>();
@@ -65,12 +69,13 @@ final class OwnCalls {
             var method = own.contains(key.owner()) ? classes.resolve(key) : classes.ownMethod(key);
             if (method != null && seen.add(method.key())) {
                 found.add(method);
-                uses.of(method).stream()
-                        .filter(isFollowed)
-                        .flatMap(this::targets)
-                        .toList()
-                        .reversed()
-                        .forEach(waiting::addFirst);
+                for (var use : uses.of(method).reversed()) {
+                    if (isFollowed.test(use)) {
+                        targets.computeIfAbsent(use, _ -> targets(use).toList())
+                                .reversed()
+                                .forEach(waiting::addFirst);
+                    }
+                }
             }
         }
         return found;

@@ -2,7 +2,6 @@ package kontor.kernel.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import kontor.kernel.model.Shape.FieldShape;
 import org.jetbrains.annotations.ApiStatus;
@@ -134,9 +133,7 @@ public final class Misfits {
 
     private static boolean isPrimitive(Shape.Struct shape, FieldShape field) {
         return !(field.shape() instanceof Shape.Text)
-                && shape.type().isRecord()
-                && Arrays.stream(shape.type().getRecordComponents())
-                        .anyMatch(one -> one.getName().equals(field.name())
-                                && one.getType().isPrimitive());
+                && shape.declaredType(field) instanceof Class<?> declared
+                && declared.isPrimitive();
     }
 }

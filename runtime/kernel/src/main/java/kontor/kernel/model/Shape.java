@@ -6,7 +6,6 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import kontor.sdk.Personal;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -74,20 +73,15 @@ public sealed interface Shape {
         /** Whether a field is marked as personal as a whole. */
         @ApiStatus.Internal
         public boolean isPersonal(FieldShape field) {
-            return type.isRecord()
-                    && Stream.of(type.getRecordComponents())
-                            .anyMatch(one ->
-                                    one.getName().equals(field.name()) && one.isAnnotationPresent(Personal.class));
+            return RecordComponents.named(type, field.name()) instanceof RecordComponent component
+                    && component.isAnnotationPresent(Personal.class);
         }
 
         /** Returns the Java type of a field; null if this is not a record. Internal. */
         public @Nullable Type declaredType(FieldShape field) {
-            var components = type.getRecordComponents();
-            return Stream.of(components == null ? new RecordComponent[0] : components)
-                    .filter(component -> component.getName().equals(field.name()))
-                    .map(RecordComponent::getGenericType)
-                    .findFirst()
-                    .orElse(null);
+            return RecordComponents.named(type, field.name()) instanceof RecordComponent component
+                    ? component.getGenericType()
+                    : null;
         }
 
         /** Returns the field that has this name in this release or another, or null if there is none. */

@@ -69,10 +69,10 @@ public record TypeText(String text) {
         return found;
     }
 
-    /** Returns its component under any name of a field, or null if it has none. */
-    public @Nullable TypeText component(Shape.FieldShape field) {
+    /** Returns the one of a record's {@link #components} that has any name of a field, or null if there is none. */
+    public static @Nullable TypeText among(Map<String, TypeText> components, Shape.FieldShape field) {
         return field.names().stream()
-                .map(components()::get)
+                .map(components::get)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
@@ -82,7 +82,7 @@ public record TypeText(String text) {
     public boolean has(Shape shape, String path) {
         var names = path.split("\\.", 2);
         return DataUse.fieldAt(shape, names[0]) instanceof Shape.FieldShape field
-                && component(field) instanceof TypeText type
+                && among(components(), field) instanceof TypeText type
                 && (names.length == 1 || type.has(field.shape(), names[1]));
     }
 }

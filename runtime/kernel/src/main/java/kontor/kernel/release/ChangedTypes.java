@@ -112,19 +112,22 @@ final class ChangedTypes {
 
     private void compareRecords(String place, TypeText before, Shape shape, Access access) {
         var record = (Shape.Struct) DataUse.element(shape);
-        var required = Misfits.unreadable(record, Json.object()).stream()
-                .map(Misfits.Misfit::path)
-                .toList();
+        var components = before.components();
         for (var field : record.fields()) {
             var path = place + "." + field.name();
-            if (before.component(field) instanceof TypeText type) {
+            if (TypeText.among(components, field) instanceof TypeText type) {
                 compareField(path, type, field, access);
-            } else if (access != Access.READ && required.contains(field.name()) && FieldMigration.of(field) == null) {
+            } else if (access != Access.READ && isRequired(record, field) && FieldMigration.of(field) == null) {
                 problems.putIfAbsent(path, "the old code may write a record without this required component");
             } else if (access == Access.CHANGE && !before.containers().isEmpty()) {
                 problems.putIfAbsent(path, "the old code may replace elements that have a value in this new component");
             }
         }
+    }
+
+    private static boolean isRequired(Shape.Struct record, FieldShape field) {
+        return Misfits.unreadable(record, Json.object()).stream()
+                .anyMatch(misfit -> misfit.path().equals(field.name()));
     }
 
     private void add(String place, String value, Access access) {

@@ -1,6 +1,7 @@
 package kontor.kernel.release;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -241,10 +242,12 @@ public record Manifest(
         use.templates()
                 .forEach(name ->
                         uses.computeIfAbsent(TEMPLATES, _ -> new TreeMap<>()).put(name, ""));
+        var mailing = use.mailingAll();
         for (var noun : model.nouns()) {
-            var known = use.inRows(noun);
-            use.mailingAll().inRows(noun).stream()
-                    .filter(component -> !known.contains(component))
+            var known = new HashMap<String, Boolean>();
+            use.inRows(noun).forEach(component -> known.put(component.path(), component.isRead()));
+            mailing.inRows(noun).stream()
+                    .filter(component -> !Objects.equals(known.get(component.path()), component.isRead()))
                     .forEach(component -> add.accept(noun.name() + MAILED, component));
         }
         use.changed()
