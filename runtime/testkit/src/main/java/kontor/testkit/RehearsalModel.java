@@ -21,8 +21,10 @@ final class RehearsalModel {
     /** The businesses whose warnings were printed: a test class rehearses the same ones many times. */
     private static final Set<List<String>> WARNED = ConcurrentHashMap.newKeySet();
 
-    /** Reading the class files takes longer than most rehearsals, and the next test of a thread usually has the same businesses. */
-    private static final ThreadLocal<Read> LAST = new ThreadLocal<>();
+    /** Reading the class files takes longer than most rehearsals, and the tests of a thread usually alternate between few businesses. */
+    private static final ThreadLocal<List<Read>> RECENT = ThreadLocal.withInitial(ArrayList::new);
+
+    private static final int MAX_RECENT = 4;
 
     private record Read(List<Class<? extends Business>> businesses, ClassLoader loader, BusinessCode code) {}
 
@@ -57,11 +59,12 @@ final class RehearsalModel {
 
     private static BusinessCode construct(List<Class<? extends Business>> businesses) {
         var loader = Thread.currentThread().getContextClassLoader();
-        var last = LAST.get();
-        if (last != null
-                && last.businesses().equals(businesses)
-                && last.loader().equals(loader)) {
-            return last.code().withNewInstances();
+        var recent = RECENT.get();
+        recent.removeIf(read -> !read.loader().equals(loader));
+        for (var read : recent) {
+            if (read.businesses().equals(businesses)) {
+                return read.code().withNewInstances();
+            }
         }
         var indexes = ServiceLoader.load(Index.class).stream()
                 .map(ServiceLoader.Provider::get)
@@ -72,7 +75,10 @@ final class RehearsalModel {
         }
         var code =
                 new BusinessCode(indexes, classes, name -> bytes(loader, name + ".class"), path -> bytes(loader, path));
-        LAST.set(new Read(List.copyOf(businesses), loader, code));
+        if (recent.size() == MAX_RECENT) {
+            recent.removeFirst();
+        }
+        recent.add(new Read(List.copyOf(businesses), loader, code));
         return code;
     }
 
