@@ -70,8 +70,9 @@
     <kontor.test.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.3 -XX:+UseSerialGC -Xms768m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</kontor.test.compiler>
     <!-- For modules whose simulators and rehearsals run long enough for the C2 compiler to pay off. -->
     <kontor.test.computing>${kontor.jvm.flags} ${kontor.test.compiler} -XX:TieredStopAtLevel=4 -XX:CompileThresholdScaling=1 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=800</kontor.test.computing>
-    <!-- Surefire, Failsafe and ./kontor test all read the properties that start with kontor.test. A module may override them. -->
-    <kontor.test.flags>${kontor.jvm.flags} ${kontor.test.compiler}</kontor.test.flags>
+    <!-- Surefire, Failsafe and ./kontor test all read the properties that start with kontor.test. A module may override them.
+         A release includes the businesses on its node's class path, so each test's jar would be deployed with all the examples. -->
+    <kontor.test.flags>${kontor.jvm.flags} ${kontor.test.compiler} -Dkontor.test.unlisted=/kontor-examples-</kontor.test.flags>
     <!-- How many test classes of a module run at a time. They share one JVM, which loads and compiles each class once. -->
     <kontor.test.classes>1</kontor.test.classes>
     <!-- Ends a test that hangs. A longer @Timeout of a test takes precedence. -->

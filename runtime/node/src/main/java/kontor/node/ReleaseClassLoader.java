@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class ReleaseClassLoader extends URLClassLoader implements ReleaseContext {
     private static final String GUESTS = "kontor.node.guest.";
 
+    /** Part of the paths of class path entries whose businesses and vocabularies join no release: the examples, in Kontor's own tests. */
+    private static final @Nullable String UNLISTED = System.getProperty("kontor.test.unlisted");
+
     static {
         registerAsParallelCapable();
     }
@@ -162,13 +165,13 @@ final class ReleaseClassLoader extends URLClassLoader implements ReleaseContext 
 
     @Override
     public Enumeration<URL> getResources(String name) throws IOException {
-        if (delegation.isNodeFirst(name)) {
-            return super.getResources(name);
-        }
-        var all = new ArrayList<>(Collections.list(findResources(name)));
-        if (!delegation.hidesNodes(name)) {
+        var own = Collections.list(findResources(name));
+        var all = new ArrayList<URL>();
+        if (delegation.isNodeFirst(name) || !delegation.hidesNodes(name)) {
             all.addAll(Collections.list(getParent().getResources(name)));
+            all.removeIf(url -> UNLISTED != null && url.getPath().contains(UNLISTED));
         }
+        all.addAll(delegation.isNodeFirst(name) ? all.size() : 0, own);
         return Collections.enumeration(all);
     }
 

@@ -63,7 +63,8 @@ final class RandomRequests {
 
     List<Request> ofRoutes() {
         var requests = new ArrayList<Request>();
-        // Few drawn changes are valid, so whether one succeeded would depend on the number of routes.
+        // Few drawn changes and sums are valid, so whether one succeeded would depend on the number of routes.
+        requests.add(new Request("GET /sums/Booking", "GET", "/sums/Booking?sum=seats", "", List.of()));
         requests.add(new Request("PATCH /db/Show/{id}", "PATCH", "/db/Show/a0", "{\"margin\":1}", List.of()));
         document.path("paths")
                 .properties()
