@@ -236,6 +236,9 @@ class ExamplesBacktestTest {
         var main = EXAMPLES.resolve(example).resolve("src/main");
         var services = "META-INF/services/kontor.sdk.Business";
         var files = new TreeMap<>(Map.of(services, Files.readString(main.resolve("resources/" + services))));
+        // A release finds no vocabulary of the examples on the tests' class path, unless its jar lists it.
+        var index = "META-INF/services/kontor.sdk.words.Index";
+        files.put(index, Files.readString(EXAMPLES.resolve("vocabulary/target/classes/" + index)));
         try (var classes = Files.list(main.resolve("java/kontor/examples/" + example))) {
             for (var file :
                     classes.filter(one -> !one.endsWith("package-info.java")).toList()) {
