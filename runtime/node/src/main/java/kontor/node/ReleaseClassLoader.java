@@ -165,14 +165,19 @@ final class ReleaseClassLoader extends URLClassLoader implements ReleaseContext 
 
     @Override
     public Enumeration<URL> getResources(String name) throws IOException {
-        var own = Collections.list(findResources(name));
-        var all = new ArrayList<URL>();
-        if (delegation.isNodeFirst(name) || !delegation.hidesNodes(name)) {
-            all.addAll(Collections.list(getParent().getResources(name)));
-            all.removeIf(url -> UNLISTED != null && url.getPath().contains(UNLISTED));
+        var all = new ArrayList<>(Collections.list(findResources(name)));
+        if (delegation.isNodeFirst(name)) {
+            all.addAll(0, nodesResources(name));
+        } else if (!delegation.hidesNodes(name)) {
+            all.addAll(nodesResources(name));
         }
-        all.addAll(delegation.isNodeFirst(name) ? all.size() : 0, own);
         return Collections.enumeration(all);
+    }
+
+    private List<URL> nodesResources(String name) throws IOException {
+        return Collections.list(getParent().getResources(name)).stream()
+                .filter(url -> UNLISTED == null || !url.getPath().contains(UNLISTED))
+                .toList();
     }
 
     @Override
