@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import kontor.node.history.Guests;
 import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A standby that lacks the last commits is promoted under a running node, which starts again within its process. */
 class LaggingStandbyIT {
+    /**
+     * A client gives up and tries again after this time. Helidon interrupts its listener when it stops, and the JDK then neither returns nor
+     * closes a connection that it has just accepted. That connection stays open and silent for as long as the process lives.
+     */
+    private static final Duration ATTEMPT = Duration.ofSeconds(20);
+
     @TempDir
     Path folder;
 
@@ -53,17 +62,28 @@ class LaggingStandbyIT {
     }
 
     // After a refusal or a lost answer, the guest may exist already.
-    private void enter(String id, String name) {
-        await(() -> {
-            try {
-                int status = node.post("/db/Guest/" + id, "{\"name\":\"" + name + "\"}")
-                        .statusCode();
-                return status == 201 || status == 409;
-            } catch (IOException e) {
-                assertThat(node.isAlive()).isTrue();
-                return false;
-            }
-        });
+    private void enter(String id, String name) throws IOException {
+        var request = HttpRequest.newBuilder(node.url().resolve("/db/Guest/" + id))
+                .header("content-type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"name\":\"" + name + "\"}"))
+                .timeout(ATTEMPT)
+                .build();
+        var last = new AtomicReference<>("");
+        try {
+            await(() -> {
+                try {
+                    var answer = node.send(request);
+                    last.set(answer.body());
+                    return answer.statusCode() == 201 || answer.statusCode() == 409;
+                } catch (IOException e) {
+                    last.set(e.toString());
+                    assertThat(node.isAlive()).isTrue();
+                    return false;
+                }
+            });
+        } catch (AssertionError e) {
+            throw new AssertionError(name + " was not entered: " + last.get() + "\nThe node's log:\n" + node.log(), e);
+        }
     }
 
     private String guestsAfterARestart() throws IOException {
