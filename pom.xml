@@ -72,7 +72,7 @@
     <kontor.test.computing>${kontor.jvm.flags} ${kontor.test.compiler} -XX:TieredStopAtLevel=4 -XX:CompileThresholdScaling=1 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=800</kontor.test.computing>
     <!-- Surefire, Failsafe and ./kontor test all read the properties that start with kontor.test. A module may override them.
          A release includes the businesses on its node's class path, so each test's jar would be deployed with all the examples. -->
-    <kontor.test.flags>${kontor.jvm.flags} ${kontor.test.compiler} -Dkontor.test.unlisted=/kontor-examples-</kontor.test.flags>
+    <kontor.test.flags>${kontor.jvm.flags} ${kontor.test.compiler} -Dkontor.test.unlisted=/kontor-examples-,/business-examples/</kontor.test.flags>
     <!-- How many test classes of a module run at a time. They share one JVM, which loads and compiles each class once. -->
     <kontor.test.classes>1</kontor.test.classes>
     <!-- Ends a test that hangs. A longer @Timeout of a test takes precedence. -->

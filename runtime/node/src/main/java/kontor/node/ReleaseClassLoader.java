@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import kontor.kernel.model.OwnJackson;
 import kontor.kernel.model.ReleaseContext;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class ReleaseClassLoader extends URLClassLoader implements ReleaseContext {
     private static final String GUESTS = "kontor.node.guest.";
 
-    /** Part of the paths of class path entries whose businesses and vocabularies join no release: the examples, in Kontor's own tests. */
-    private static final @Nullable String UNLISTED = System.getProperty("kontor.test.unlisted");
+    /** Parts of the paths of class path entries whose businesses and vocabularies join no release: the examples, in Kontor's own tests. */
+    private static final List<String> UNLISTED = Stream.ofNullable(System.getProperty("kontor.test.unlisted"))
+            .flatMap(parts -> Stream.of(parts.split(",")))
+            .toList();
 
     static {
         registerAsParallelCapable();
@@ -176,7 +179,7 @@ final class ReleaseClassLoader extends URLClassLoader implements ReleaseContext 
 
     private List<URL> nodesResources(String name) throws IOException {
         return Collections.list(getParent().getResources(name)).stream()
-                .filter(url -> UNLISTED == null || !url.getPath().contains(UNLISTED))
+                .filter(url -> UNLISTED.stream().noneMatch(url.getPath()::contains))
                 .toList();
     }
 

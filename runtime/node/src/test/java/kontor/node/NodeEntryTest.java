@@ -21,11 +21,7 @@ class NodeEntryTest {
     Path folder;
 
     private Model model(Sources sources) {
-        // The examples on the class path are of edition 2, which is refused for its own reason.
-        var own = Businesses.load(List.of(sources.jar(folder))).classes().stream()
-                .filter(type -> !type.getName().startsWith("kontor."))
-                .toList();
-        return Businesses.of(own).code().model();
+        return Businesses.load(List.of(sources.jar(folder))).code().model();
     }
 
     @Test

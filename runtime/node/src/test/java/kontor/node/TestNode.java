@@ -51,13 +51,9 @@ public final class TestNode implements AutoCloseable {
         return new TestNode(temporary(), true, Map.of(), Businesses.load(List.of(jar)));
     }
 
-    /** Starts a node with the businesses of a jar, and none of the examples on the tests' class path. */
+    /** Starts a node with the businesses of a jar. */
     public static TestNode start(Path folder, Map<String, String> environment, Path jar) {
-        var all = Businesses.load(List.of(jar));
-        var own = all.classes().stream()
-                .filter(type -> !type.getName().startsWith("kontor.examples."))
-                .toList();
-        return new TestNode(folder, false, environment, new Businesses(own, all.loader()));
+        return new TestNode(folder, false, environment, Businesses.load(List.of(jar)));
     }
 
     /** Starts a node with businesses that are loaded. */

@@ -155,8 +155,8 @@ class ExamplesBacktestTest {
 
     /** Plays a story on a node with each jar. The backtest of the first with the second jar must find how they differ. */
     private void compare(Path jar, Path edited, Story story, Story storyThen) throws IOException, InterruptedException {
-        try (var first = new QuietNode(folder.resolve("first"), withoutExamples(jar), "");
-                var second = new QuietNode(folder.resolve("second"), withoutExamples(edited), "");
+        try (var first = new QuietNode(folder.resolve("first"), Businesses.load(List.of(jar)), "");
+                var second = new QuietNode(folder.resolve("second"), Businesses.load(List.of(edited)), "");
                 var client = new NodeClient(first.url(), null)) {
             var was = new Operator(first.url());
             var wouldBe = new Operator(second.url());
@@ -184,15 +184,7 @@ class ExamplesBacktestTest {
     }
 
     private static Model model(Path jar, Production production) {
-        return new Candidate(withoutExamples(jar)).modelFor(production.inventory());
-    }
-
-    private static Businesses withoutExamples(Path jar) {
-        var all = Businesses.load(List.of(jar));
-        var own = all.classes().stream()
-                .filter(type -> !type.getName().startsWith("kontor.examples."))
-                .toList();
-        return new Businesses(own, all.loader());
+        return new Candidate(Businesses.load(List.of(jar))).modelFor(production.inventory());
     }
 
     // Under the id of the deployed release, no deviation would count as a difference.

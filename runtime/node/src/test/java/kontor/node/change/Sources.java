@@ -8,16 +8,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.spi.ToolProvider;
@@ -102,30 +97,6 @@ public record Sources(Map<String, String> files) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Loads businesses without the examples on the class path, whose nouns they may then declare themselves. */
-    public Businesses loadAlone(Path folder, String... names) throws IOException {
-        var jar = new URL[] {jar(folder).toUri().toURL()};
-        var loader = new URLClassLoader(jar, Sources.class.getClassLoader()) {
-            @Override
-            public Enumeration<URL> getResources(String name) throws IOException {
-                var found = Collections.list(super.getResources(name));
-                found.removeIf(url -> url.getPath().matches(".*(-examples|test-classes).*"));
-                return Collections.enumeration(found);
-            }
-        };
-        return Businesses.of(Stream.of(names)
-                .<Class<? extends Business>>map(name -> business(loader, name))
-                .toList());
-    }
-
-    private static Class<? extends Business> business(ClassLoader loader, String name) {
-        return ServiceLoader.load(Business.class, loader).stream()
-                .filter(business -> business.type().getName().equals(name))
-                .findFirst()
-                .orElseThrow()
-                .type();
     }
 
     /** Builds a new jar in a folder. Beside the sdk, its sources see the given jars, which it does not contain. */

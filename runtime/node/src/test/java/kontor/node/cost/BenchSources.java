@@ -22,7 +22,7 @@ final class BenchSources {
                 .file("META-INF/services/kontor.sdk.Business", String.join("\n", BUSINESSES));
         sources = with(sources, BENCH, List.of("CounterBusiness", "words/Counter", "WalletBusiness", "words/Wallet"));
         sources = with(sources, BENCH, List.of("SagaBusiness", "words/Order", "words/Product"));
-        return sources.loadAlone(folder, BUSINESSES);
+        return Businesses.load(List.of(sources.jar(folder)));
     }
 
     private static Sources with(Sources sources, Path folder, List<String> names) throws IOException {

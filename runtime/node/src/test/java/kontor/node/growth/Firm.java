@@ -1,7 +1,7 @@
 package kontor.node.growth;
 
-import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import kontor.node.Businesses;
 import kontor.node.change.Sources;
@@ -111,9 +111,8 @@ final class Firm {
 
     private Firm() {}
 
-    /** Hides the examples on the class path, because Cassandra would take long to create the tables of their nouns. */
-    static Businesses load(Path folder) throws IOException {
-        return SOURCES.loadAlone(folder, "firm.Firm");
+    static Businesses load(Path folder) {
+        return Businesses.load(List.of(SOURCES.jar(folder)));
     }
 
     private static String cases() {

@@ -69,10 +69,8 @@ public record Helpdesk(TestNode node, Caller root) implements AutoCloseable {
                     """);
 
     public static Helpdesk start(Path folder) throws Exception {
-        var node = TestNode.start(
-                folder.resolve("data"),
-                Map.of("KONTOR_HTTP_KEYS", "root=" + KEY),
-                SOURCES.loadAlone(folder, "tea.TeaClub"));
+        var node =
+                TestNode.start(folder.resolve("data"), Map.of("KONTOR_HTTP_KEYS", "root=" + KEY), SOURCES.jar(folder));
         return new Helpdesk(node, new Caller(node.url(), KEY));
     }
 

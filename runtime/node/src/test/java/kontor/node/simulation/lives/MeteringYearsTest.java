@@ -67,11 +67,9 @@ final class MeteringYearsTest {
     private record Years(List<Long> bytes, List<String> invoices, long rows) {}
 
     private Years live(@Nullable Duration keep) throws IOException {
-        var all = Businesses.load(List.of(METER.jar(folder)));
-        var own = all.classes().stream()
-                .filter(type -> !type.getName().startsWith("kontor.examples."))
-                .toList();
-        var model = new Candidate(new Businesses(own, all.loader())).code().model();
+        var model = new Candidate(Businesses.load(List.of(METER.jar(folder))))
+                .code()
+                .model();
         var data = folder.resolve(String.valueOf(keep));
         var start = Instant.parse("2027-01-01T01:00:00Z");
         try (var store = EmbeddedStore.open(data, model.nouns(), Office.SHAPE.shards(), Settings.standard())) {

@@ -72,9 +72,6 @@ record Plot(List<Product> products, List<Day> days, List<Life> lives, Duration r
         var programs = products.stream()
                 .map(product -> product.programs().get(release))
                 .toList();
-        var all = Businesses.load(List.of(Program.sources(programs).jar(folder, Partner.class)));
-        // The examples on the tests' class path have schedules, which would tick through all the years.
-        var own = all.classes().stream().filter(type -> !type.getName().startsWith("kontor.examples."));
-        return new Businesses(own.toList(), all.loader());
+        return Businesses.load(List.of(Program.sources(programs).jar(folder, Partner.class)));
     }
 }
