@@ -189,6 +189,9 @@ class FlowBatchTest {
             stage.operate("x", Operation.CANCEL);
             stage.operate("bad", Operation.CANCEL);
             stage.operate("y", Operation.RETRY);
+            // The call for y might have replaced one for the whole list under the name of x.
+            assertThat(stage.run("y").error().code()).isEqualTo("KON-5302");
+            stage.operate("y", Operation.RETRY);
             // The stage notes each draw as an empty text, and answers it with "ok".
             assertThat(stage.accepted).containsExactly("", "[x, ok]", "", "", "[y, ok]");
         });

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Message;
@@ -50,6 +51,9 @@ final class FlowStage {
 
     /** The partner answers 503 to requests that contain this; null while it is up. */
     String downFor;
+
+    /** Answers the calls of the connector {@code bank}. */
+    Function<Witness.Call, JsonNode> bank = _ -> Json.of("ok");
 
     /** Whether shards lose what they send each other, until they repeat it. */
     boolean losesEnvelopes;
@@ -122,6 +126,9 @@ final class FlowStage {
         if (call.connector().equals("email")) {
             return new DefaultAnswers().to(call, Rehearsal.START);
         }
+        if (call.connector().equals("bank")) {
+            return bank.apply(call);
+        }
         // A connector that spends money goes by its attempt, which must be as stable as the key.
         var step = CallAttempt.CURRENT.get().doubt().step();
         assertThat(steps.computeIfAbsent(call.key(), _ -> step)).isEqualTo(step);
@@ -167,8 +174,10 @@ final class FlowStage {
     void retry(String message, Gateway.Effects effects) {
         int before = run(message).operations().size();
         while (run(message).operations().size() == before) {
-            node.operate(run(message).id(), new OperationRecord(Operation.RETRY, null, node.now()).confirming(effects));
+            var operated = node.operate(
+                    run(message).id(), new OperationRecord(Operation.RETRY, null, node.now()).confirming(effects));
             node.awaitIdle();
+            assertThat(operated.refused()).isNull();
         }
     }
 

@@ -404,7 +404,7 @@ class SagaRetryTest {
     }
 
     @Test
-    void theCallOfAMessageThatHasLeftIsNotKeptInPlaceOfACallThatWasNeverMade() {
+    void theCallOfAMessageThatHasLeftIsNotTakenForACallThatWasNeverMade() {
         for (var cancelled : List.of("a", "b")) {
             withoutCrash(Batched.class, stage -> {
                 stage.downFor = "ship";
@@ -412,10 +412,6 @@ class SagaRetryTest {
                 stage.operate(cancelled, Operation.CANCEL);
                 stage.downFor = null;
                 stage.operate("c", Operation.RETRY);
-
-                stage.retry("c", Effects.KEEP);
-                assertThat(stage.states("c")).containsExactly(RunState.FAILED);
-                stage.retry("c", Effects.REPEAT);
 
                 var rest = cancelled.equals("a") ? "ship [b, c]" : "ship [a, c]";
                 assertThat(stage.accepted).containsExactly("notify a", "notify b", "notify c", rest);

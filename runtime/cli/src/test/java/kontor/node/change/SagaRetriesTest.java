@@ -171,7 +171,7 @@ class SagaRetriesTest {
         operator.write("POST", "/runs/" + first + "/cancel", "");
         operator.awaitState(second, "failed");
 
-        assertThat(command("retry", second, "--effects", "keep")).contains("KON-1412", "cannot keep them");
+        assertThat(command("retry", second, "--effects", "keep")).contains("KON-1412", "no earlier result can be kept");
         command("retry", second);
         operator.awaitState(second, "sleeping");
     }

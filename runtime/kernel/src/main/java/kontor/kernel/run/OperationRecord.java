@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param at the time of the operation
  * @param undo for a cancellation that compensates, how far it has got; otherwise null
  * @param effects for the retry of a compensated run, what the operator has confirmed; otherwise null
+ * @param forOneStep whether that confirmation has answered a question about one step, and says nothing about other effects
  */
 public record OperationRecord(
         Operation operation,
         @Nullable String by,
         Instant at,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Undoing undo,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Effects effects) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Effects effects,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forOneStep) {
     /** The progress of a cancellation that compensates. */
     public enum Undoing {
         /** The run has yet to stop. */
@@ -41,13 +43,19 @@ public record OperationRecord(
 
     /** Creates a record without a confirmation. */
     public OperationRecord(Operation operation, @Nullable String by, Instant at, @Nullable Undoing undo) {
-        this(operation, by, at, undo, null);
+        this(operation, by, at, undo, null, false);
     }
 
     /** Returns a copy with a confirmation. */
     @ApiStatus.Internal
     public OperationRecord confirming(@Nullable Effects confirmed) {
-        return new OperationRecord(operation, by, at, undo, confirmed);
+        return new OperationRecord(operation, by, at, undo, confirmed, false);
+    }
+
+    /** Returns a copy as the answer to the question with which a run has stopped, if it has one. */
+    OperationRecord answering(RunRecord run) {
+        boolean isChoice = effects == Effects.KEEP || effects == Effects.REPEAT;
+        return new OperationRecord(operation, by, at, undo, effects, isChoice && RetryQuestions.isAboutOneStep(run));
     }
 
     /** Returns the operation that the caller asked for. */

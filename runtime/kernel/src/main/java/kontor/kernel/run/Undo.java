@@ -85,7 +85,7 @@ public final class Undo {
         return lastDone(steps) instanceof StepRecord marker && steps.getLast().index() < next(marker);
     }
 
-    /** Returns what an operator has last said about earlier effects since a compensation, or without one at all; null if nobody has. */
+    /** Returns what an operator has last said about all effects in doubt since a compensation, or without one at all; null if nobody has. */
     @ApiStatus.Internal
     public static @Nullable Effects confirmedSince(@Nullable StepRecord done, RunRecord run) {
         var all = confirmations(run);
@@ -95,6 +95,7 @@ public final class Undo {
 
     private static List<Effects> confirmations(RunRecord run) {
         return run.operations().stream()
+                .filter(one -> !one.forOneStep())
                 .flatMap(one -> Stream.ofNullable(one.effects()))
                 .toList();
     }

@@ -15,6 +15,7 @@ import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.RunWithSteps;
 import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.Branches;
+import kontor.kernel.run.RetryQuestions;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
@@ -91,19 +92,16 @@ record RetryEffects(
             throw refusal("a retry begins at the top of the rule, and the compensation may or may not have reversed "
                     + names(unsure, run) + ". " + Effects.ADVICE);
         }
-        if (confirmed == Effects.KEEP
-                && run.error() != null
-                && Code.BATCH_MAY_REPEAT.is(run.error().code())) {
-            throw refusal(
-                    "the batch cannot tell which of its steps are done, so it cannot keep them. Retry without --effects to"
-                            + " carry out all steps in doubt, or do what is left manually and cancel each run of the batch");
-        }
         // The other runs of a batch show only the code of the question. The run that executes it asks.
+        var question = BatchSteps.hasOnlyJoined(found.steps()) ? "" : RetryQuestions.of(run);
+        if (confirmed == Effects.KEEP && !question.isEmpty() && !question.contains(RetryQuestions.KEEP)) {
+            throw refusal("no earlier result can be kept here: " + question);
+        }
         if (confirmed == null
+                && !question.isEmpty()
                 && run.error() != null
-                && Code.RETRY_MAY_REPEAT.is(run.error().code())
-                && !BatchSteps.hasOnlyJoined(found.steps())) {
-            throw refusal(run.error().detail());
+                && Code.RETRY_MAY_REPEAT.is(run.error().code())) {
+            throw refusal(question);
         }
     }
 

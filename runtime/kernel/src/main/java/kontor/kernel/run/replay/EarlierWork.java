@@ -3,19 +3,23 @@ package kontor.kernel.run.replay;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.Doubts;
 import kontor.kernel.run.Refusals;
+import kontor.kernel.run.RetryQuestions;
 import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.replay.Mentions.Named;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +33,7 @@ public final class EarlierWork {
     private final Set<String> doneForSome = new HashSet<>();
     private int count;
     private StepKind previous = StepKind.UNKNOWN;
-    private int passed;
+    private @Nullable BatchPosition position;
     private boolean isUnknown;
     private boolean hasReadAgain;
 
@@ -41,8 +45,15 @@ public final class EarlierWork {
         /** It was done or refused, and has this record. */
         record Done(StepRecord step) implements Verdict {}
 
-        /** It is a call whose answer is unknown or erased, and is made again with the key of this step of this run. */
-        record Again(String run, int index, StepRecord step) implements Verdict {}
+        /**
+         * It is a call whose answer is unknown or erased, and is made again with the key of this step of this run.
+         *
+         * @param entries the most entries that a list in its answer can have, unless the partner repeats its answer to the longer list
+         */
+        record Again(String run, int index, StepRecord step, int entries) implements Verdict {}
+
+        /** It may have been done as this step, which an operator can {@linkplain #keep keep}. The doubt names it, and says why. */
+        record Doubtful(StepRecord step, String doubt) implements Verdict {}
 
         /** It may have been done. */
         record Unsure() implements Verdict {}
@@ -59,7 +70,7 @@ public final class EarlierWork {
     private static final class Earlier {
         final String run;
         final int index;
-        final int position;
+        int position;
         StepRecord step;
         String hash = "";
         int lineup;
@@ -69,6 +80,14 @@ public final class EarlierWork {
             this.index = step.index();
             this.step = step;
             this.position = position;
+        }
+
+        boolean mayHaveOutcomeOf(StepRecord later) {
+            return !hasAnswer() || Objects.equals(step.outcome(), later.outcome());
+        }
+
+        String describe() {
+            return "Step " + index + " of run " + run;
         }
 
         boolean hasLostRequest() {
@@ -209,22 +228,35 @@ public final class EarlierWork {
         isUnknown = true;
     }
 
-    // A step that a later line-up has taken over has kept its start.
     private void add(String run, StepRecord step, int lineup) {
         var same = byAction.computeIfAbsent(action(step.kind(), step.target()), _ -> new ArrayList<>());
-        var earlier = same.stream()
+        // The stored hash is erased with the answer, too.
+        var hash = StepKind.of(step).hash(step.target(), StepArguments.without(Doubts.without(step)));
+        // A step that a later line-up has taken over has kept its start, but several may have begun at one time.
+        var originals = same.stream()
                 .filter(one -> one.lineup != lineup && one.step.startedAt().equals(step.startedAt()))
                 .filter(one -> one.step.target().equals(step.target()))
+                .toList();
+        var earlier = originals.stream()
+                .filter(one -> one.hash.equals(hash) && one.mayHaveOutcomeOf(step))
                 .findFirst()
+                .or(() -> originals.stream()
+                        .filter(one -> Objects.equals(one.step.outcome(), step.outcome())
+                                || step.attempts() > one.step.attempts())
+                        .filter(one -> one.hasLostRequest()
+                                || mentions.hasShortened(one.step, step.target(), StepArguments.without(step)))
+                        .findFirst())
                 .orElse(null);
         if (earlier == null) {
             earlier = new Earlier(run, step, ++count);
             same.add(earlier);
+        } else if (earlier.step.outcome() == null) {
+            // The call that has failed may have been that of another message.
+            earlier.position = ++count;
         }
         earlier.step = step;
         earlier.lineup = lineup;
-        // The stored hash is erased with the answer, too.
-        earlier.hash = StepKind.of(step).hash(step.target(), StepArguments.without(Doubts.without(step)));
+        earlier.hash = hash;
     }
 
     private static String action(String kind, String target) {
@@ -240,6 +272,9 @@ public final class EarlierWork {
      */
     Verdict take(StepKind kind, String target, JsonNode request, String hash, boolean byChance) {
         var verdict = match(kind, target, request, hash, byChance);
+        if (role(kind) == Role.EFFECT && isFirstTime(verdict)) {
+            position().addNewEffect();
+        }
         if (!(verdict instanceof Verdict.New)) {
             return verdict;
         }
@@ -249,13 +284,38 @@ public final class EarlierWork {
                 : verdict;
     }
 
+    private static boolean isFirstTime(Verdict verdict) {
+        return verdict instanceof Verdict.New
+                || (verdict instanceof Verdict.Again again && again.step().outcome() == null);
+    }
+
+    /** Takes a doubtful step for the body's current one. */
+    void keep(Verdict.Doubtful doubtful) {
+        var step = doubtful.step();
+        Objects.requireNonNull(byAction.get(action(step.kind(), step.target()))).removeIf(one -> one.step.equals(step));
+        position().reach(step);
+    }
+
+    private BatchPosition position() {
+        if (position == null) {
+            position = new BatchPosition(
+                    mentions,
+                    byAction.values().stream()
+                            .flatMap(List::stream)
+                            .sorted(Comparator.comparingInt(one -> one.position))
+                            .map(one -> one.step)
+                            .toList());
+        }
+        return position;
+    }
+
     // A read that is made again sees the batch's own writes, so the body may now take another path.
     private boolean wasDoneOtherwise(StepKind kind, String target, JsonNode request) {
         var entities = kind.written(target, request);
-        var about = mentions.present(mentions.in(target, request));
+        var about = mentions.in(target, request);
         return byAction.values().stream()
                 .flatMap(List::stream)
-                .filter(one -> one.position > passed && !isAboutOthers(one, about))
+                .filter(one -> position().isAhead(one.step) && !isAboutOthers(one, about))
                 .anyMatch(one -> one.hasWrittenAny(entities) || mayHaveServedRemainingMessage(one));
     }
 
@@ -266,8 +326,7 @@ public final class EarlierWork {
         }
         return one.hasLostRequest()
                 ? StepKind.TRANSACTION.is(step) || mentions.isOfPresentSubject(step.target())
-                : !mentions.present(mentions.in(step.target(), StepArguments.without(step)))
-                        .isEmpty();
+                : mentions.in(step).hasPresent();
     }
 
     private Verdict match(StepKind kind, String target, JsonNode request, String hash, boolean byChance) {
@@ -289,15 +348,25 @@ public final class EarlierWork {
             // No record says which messages its body has worked on.
             return role(kind) == Role.EFFECT ? new Verdict.Unsure() : new Verdict.New();
         }
-        var exact = first(same.stream().filter(one -> one.hash.equals(hash)).toList());
+        var order = position();
+        var identical = same.stream()
+                .filter(one -> one.hash.equals(hash) && order.mayBeOwn(one.step))
+                .toList();
         return switch (role(kind)) {
-            case READ -> observed(same, exact);
-            case PAUSE -> observed(same, first(same));
+            case READ -> observed(same, isOwn(identical) ? identical.getFirst() : null);
+            case PAUSE ->
+                observed(
+                        same,
+                        same.stream()
+                                .filter(one -> order.isAhead(one.step))
+                                .findFirst()
+                                .orElse(null));
             case NONE -> new Verdict.New();
             case EFFECT -> {
-                var about = mentions.present(mentions.in(target, request));
-                var verdict = exact != null ? effect(same, exact, true) : similar(same, target, about, byChance);
-                if (!about.isEmpty() && !mentions.areAll(about)) {
+                var about = mentions.in(target, request);
+                var verdict =
+                        identical.isEmpty() ? similar(same, target, request, byChance) : identical(same, identical);
+                if (!about.present().isEmpty() && !mentions.areAll(about)) {
                     doneForSome.add(action);
                 }
                 yield verdict;
@@ -305,31 +374,62 @@ public final class EarlierWork {
         };
     }
 
-    private static @Nullable Earlier first(List<Earlier> steps) {
-        return steps.isEmpty() ? null : steps.getFirst();
+    private boolean isOwn(List<Earlier> identical) {
+        return !identical.isEmpty() && position().isOwn(stepsOf(identical));
     }
 
-    private static Verdict observed(List<Earlier> same, @Nullable Earlier found) {
-        same.remove(found);
-        return found != null && (found.hasAnswer() || wasRefused(found.step))
-                ? new Verdict.Done(found.step)
-                : new Verdict.New();
+    private static List<StepRecord> stepsOf(List<Earlier> all) {
+        return all.stream().map(one -> one.step).toList();
     }
 
-    private Verdict effect(List<Earlier> same, Earlier found, boolean exact) {
+    private Verdict observed(List<Earlier> same, @Nullable Earlier found) {
+        if (found == null) {
+            return new Verdict.New();
+        }
         same.remove(found);
-        passed = Math.max(passed, found.position);
+        position().reach(found.step);
+        return found.hasAnswer() || wasRefused(found.step) ? new Verdict.Done(found.step) : new Verdict.New();
+    }
+
+    private Verdict identical(List<Earlier> same, List<Earlier> identical) {
+        var first = identical.getFirst();
+        if (!first.hadEffect() || isOwn(identical)) {
+            return effect(same, first, null);
+        }
+        return first.hasAnswer() && !Branches.begin(first.step)
+                ? new Verdict.Doubtful(
+                        first.step,
+                        first.describe()
+                                + (identical.size() > 1
+                                        ? " is the first of " + identical.size() + " that have"
+                                        : " has")
+                                + " the same request, but may belong to a message that has left the batch.")
+                : new Verdict.Unsure();
+    }
+
+    /** Takes an earlier step. {@code shorter} is what the new step names, or null if its request is the same. */
+    private Verdict effect(List<Earlier> same, Earlier found, @Nullable Named shorter) {
+        boolean exact = shorter == null;
+        var isCall = StepKind.CALL.is(found.step);
+        var mayQuote = !exact && distrustsAnswers && (isCall || StepKind.ASK.is(found.step));
+        if (!exact && !mayQuote && found.hasAnswer() && ListAnswers.hasList(found.step)) {
+            return new Verdict.Doubtful(
+                    found.step, found.describe() + " was made for the longer list. " + RetryQuestions.BY_POSITION);
+        }
+        same.remove(found);
+        position().reach(found.step);
         if (wasRefused(found.step)) {
             return refused(found, exact);
         }
-        var isCall = StepKind.CALL.is(found.step);
-        var mayQuote = !exact && distrustsAnswers && (isCall || StepKind.ASK.is(found.step));
         // The results of branches are steps of their own, which a copy of this one would lack.
         if (found.hasAnswer() && !mayQuote && !Branches.begin(found.step)) {
             return new Verdict.Done(found.step);
         }
         if (isCall && Doubts.recorded(found.step) == null) {
-            return new Verdict.Again(found.run, found.index, found.step);
+            int entries = shorter == null || shorter.present().isEmpty()
+                    ? Integer.MAX_VALUE
+                    : shorter.present().size();
+            return new Verdict.Again(found.run, found.index, found.step, entries);
         }
         return found.hadEffect() ? new Verdict.Unsure() : new Verdict.New();
     }
@@ -340,34 +440,38 @@ public final class EarlierWork {
         return stands && !Branches.begin(found.step) ? new Verdict.Done(found.step) : new Verdict.Unsure();
     }
 
-    // Steps before the last match belong to messages that have left: the body has gone past them.
-    private Verdict similar(List<Earlier> same, String target, Set<JsonNode> about, boolean byChance) {
-        for (var one : same) {
-            var isCandidate = one.position > passed
-                    && one.hadEffect()
-                    && (byChance || one.step.target().equals(target));
-            if (isCandidate && !isAboutOthers(one, about)) {
-                return !byChance && isSame(one, about) ? effect(same, one, false) : new Verdict.Unsure();
-            }
+    private Verdict similar(List<Earlier> same, String target, JsonNode request, boolean byChance) {
+        var about = mentions.in(target, request);
+        var done = same.stream().filter(Earlier::hadEffect).toList();
+        var steps = stepsOf(done);
+        var candidate = position().similar(steps, byChance ? null : target, about);
+        if (candidate == null) {
+            return new Verdict.New();
         }
-        return new Verdict.New();
+        var found = done.stream()
+                .filter(one -> !one.hasLostRequest() && mentions.hasShortened(one.step, target, request))
+                .findFirst()
+                .or(() -> done.stream()
+                        .filter(one -> one.step.equals(candidate) && isErasedSame(one, target, about))
+                        .findFirst())
+                .orElse(null);
+        return found == null || byChance || StepKind.NEXT.is(found.step) || StepKind.EACH.is(found.step)
+                ? new Verdict.Unsure()
+                : effect(same, found, about);
     }
 
-    private boolean isAboutOthers(Earlier one, Set<JsonNode> about) {
-        var named = mentions.in(one.step.target(), StepArguments.without(one.step));
-        return !one.hasLostRequest() && !named.isEmpty() && !about.isEmpty() && Collections.disjoint(named, about);
+    private boolean isAboutOthers(Earlier one, Named about) {
+        var named = mentions.in(one.step);
+        return !one.hasLostRequest()
+                && (named.hasDeparted() || !named.present().isEmpty())
+                && !about.present().isEmpty()
+                && !named.sharesMessage(about);
     }
 
-    private boolean isSame(Earlier one, Set<JsonNode> about) {
-        var step = one.step;
-        if (StepKind.NEXT.is(step) || StepKind.EACH.is(step)) {
-            return false;
-        }
-        if (one.hasLostRequest()) {
-            return mentions.isOfPresentSubject(step.target())
-                    || (mentions.areAll(about) && !doneForSome.contains(action(step.kind(), step.target())));
-        }
-        // Another request for the very same messages may be another step, such as one for the first element alone.
-        return mentions.hasShortened(step, about);
+    private boolean isErasedSame(Earlier one, String target, Named about) {
+        return one.hasLostRequest()
+                && one.step.target().equals(target)
+                && (mentions.isOfPresentSubject(target)
+                        || (mentions.areAll(about) && !doneForSome.contains(action(one.step.kind(), target))));
     }
 }

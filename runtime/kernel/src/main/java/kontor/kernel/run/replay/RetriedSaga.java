@@ -2,13 +2,17 @@ package kontor.kernel.run.replay;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kontor.kernel.message.Ids;
-import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.Gateway.Effects;
+import kontor.kernel.run.RetryQuestions;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
@@ -27,14 +31,20 @@ final class RetriedSaga {
             " is a request that Kontor carries out only once for its ids, so its repetition may"
                     + " have no effect. Cancel the run with --undo and send a new request, or retry with --effects repeat (HTTP: ?effects=repeat)";
 
-    private static final String ERASED =
-            " may not have been reversed, and its record was erased with a person, so Kontor cannot tell whether the retry"
-                    + " would repeat it. Retry with --effects repeat (HTTP: ?effects=repeat) to make all writes in doubt again,"
-                    + " or do what is left manually and cancel each run of the batch";
+    private static final String ERASED = " may not have been reversed, its record was erased with a person";
+
+    private static final String ERASED_ADVICE =
+            " Kontor cannot tell whether that would repeat it. Retry with --effects repeat (HTTP: ?effects=repeat) to make"
+                    + " the write, or do what is left manually and cancel each run of the batch";
 
     private static final String KEEP_OR_REPEAT =
-            "If both serve the same purpose, retry with --effects keep (HTTP: ?effects=keep): the new step is then not carried out,"
+            "If both serve the same purpose, retry " + RetryQuestions.KEEP + ": the new step is then not carried out,"
                     + " and gets the earlier result. To carry it out, retry with --effects repeat";
+
+    private static final String SIMILAR = "a similar step with other values. ";
+
+    private static final String IDENTICAL =
+            "a step with the same request, but the earlier one may belong to a message that has left the batch. ";
 
     private static final String NEW_ID =
             "The earlier step cannot stand for it, because this one may have a new id or token.";
@@ -50,16 +60,38 @@ final class RetriedSaga {
     private final SagaEffects earlier;
     private final StepMatch match;
     private final Model code;
+
+    /** What an operator has said about all effects in doubt. */
     private final @Nullable Effects confirmed;
 
+    /** What an operator has answered to {@link #asked}. */
+    private final @Nullable Effects answer;
+
     /** Null unless the run is a batch that has lost a message. */
-    private final @Nullable Mentions mentions;
+    private final @Nullable Shortened batch;
 
     /** The call at which the last pass has failed, if it has failed at one. */
     private final List<StepRecord> cutOff;
 
     /** The question with which the previous attempt has stopped; empty if it had none. */
     private final String asked;
+
+    /** The effects that were taken for a step with other values. A later step may still have the very request of one. */
+    private final Set<SagaEffect> compared = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** The index of the step that is being decided. */
+    private int index;
+
+    private record Shortened(Mentions mentions, BatchPosition position) {
+        @Nullable
+        SagaEffect similar(List<SagaEffect> effects, @Nullable String target, Mentions.Named about) {
+            var step = position.similar(effects.stream().map(SagaEffect::step).toList(), target, about);
+            return effects.stream()
+                    .filter(one -> one.step().equals(step))
+                    .findFirst()
+                    .orElse(null);
+        }
+    }
 
     /** What to do about a step. */
     sealed interface Decision {
@@ -72,15 +104,16 @@ final class RetriedSaga {
 
     private RetriedSaga(
             Ticket ticket, String rule, Model code, List<SagaEffect> inherited, @Nullable Mentions mentions) {
-        this.mentions = mentions;
         this.run = ticket.run().id();
-        this.earlier = new SagaEffects(SagaEffects.beforeRetry(run, ticket.steps(), code, inherited));
+        var effects = SagaEffects.beforeRetry(run, ticket.steps(), code, inherited);
+        this.earlier = new SagaEffects(effects);
         this.rule = rule;
         this.code = code;
         this.cutOff = Undo.cutOff(ticket.steps());
-        this.asked = ticket.run().error() instanceof Outcome.Refused error && Code.RETRY_MAY_REPEAT.is(error.code())
-                ? error.detail()
-                : "";
+        this.asked = RetryQuestions.of(ticket.run());
+        this.answer = RetryQuestions.answer(ticket.run());
+        var steps = Stream.concat(effects.stream().map(SagaEffect::step), cutOff.stream());
+        this.batch = mentions == null ? null : new Shortened(mentions, new BatchPosition(mentions, steps.toList()));
         this.match = new StepMatch(code);
         this.confirmed = Undo.confirmedSince(Undo.lastDone(ticket.steps()), ticket.run());
     }
@@ -91,6 +124,12 @@ final class RetriedSaga {
         return Undo.lastDone(ticket.steps()) == null && inherited.isEmpty()
                 ? null
                 : new RetriedSaga(ticket, rule, code, inherited, mentions);
+    }
+
+    /** Notes the index of the body's next step. */
+    RetriedSaga at(int step) {
+        index = step;
+        return this;
     }
 
     /**
@@ -114,43 +153,93 @@ final class RetriedSaga {
                         && (step.hash().equals(hash) || match.isSameRequest(step, request))
                         && hasArguments.test(step);
         var action = SagaEffect.action(kind, target);
-        if (earlier.remove(action, isSame) instanceof SagaEffect same) {
-            return decideSame(same);
+        var identical = earlier.ofAction(action)
+                .filter(one -> (batch == null || batch.position.mayBeOwn(one.step())) && isSame.test(one.step()))
+                .limit(batch == null ? 1 : Long.MAX_VALUE)
+                .toList();
+        if (!identical.isEmpty()) {
+            return decideIdentical(identical);
         }
         if (cutOff.stream().anyMatch(step -> kind.is(step) && isSame.test(step))) {
-            return new Decision.CarryOut();
+            return carryOutNew();
         }
-        var forLongerList = takeForLongerList(action, target, request);
+        var forLongerList = batch == null
+                ? null
+                : earlier.remove(action, step -> batch.mentions.hasShortened(step, target, request));
         // With a new id, another entity may serve the same purpose.
-        var other = forLongerList != null
-                ? forLongerList
-                : earlier.remove(action, step -> drawn > 0 || step.target().equals(target));
+        var other = forLongerList != null ? forLongerList : takeSimilar(action, drawn > 0, target, request);
         if (other == null) {
             other = kind.isOwnCode()
                     ? takeRenamed(kind)
                     : takeWriteOfSameData(Footprint.cellsOf(kind, target, request));
         }
-        if (other == null || (other.fate() == Fate.REVERSED && drawn > 0)) {
-            return new Decision.CarryOut();
+        if (other == null) {
+            return carryOutNew();
+        }
+        if (forLongerList != null) {
+            reach(forLongerList.step());
         }
         if (other.fate() == Fate.REVERSED) {
-            return repeat(other);
+            return drawn > 0 ? new Decision.CarryOut() : repeat(other);
         }
-        if (mentions != null && forLongerList == null) {
-            return decideOther(other, FOR_OTHER_MESSAGES);
+        if (batch != null && forLongerList == null) {
+            return decideOther(other, SIMILAR, FOR_OTHER_MESSAGES);
         }
         // A message or call may carry a new id or token, which its receiver would then never get.
         boolean mayCarryNew = drawn > 0 && kind.written(target, request).isEmpty();
         return decideOther(
-                other, !mayCarryNew && mayStandFor(other.step(), kind, target, request, ignoresId) ? null : NEW_ID);
+                other,
+                forLongerList != null && ListAnswers.hasList(other.step())
+                        ? SIMILAR + RetryQuestions.BY_POSITION + " "
+                        : SIMILAR,
+                !mayCarryNew && mayStandFor(other.step(), kind, target, request, ignoresId) ? null : NEW_ID);
     }
 
-    private @Nullable SagaEffect takeForLongerList(String action, String target, JsonNode request) {
-        if (!(mentions instanceof Mentions batch)) {
-            return null;
+    private Decision decideIdentical(List<SagaEffect> identical) {
+        var first = identical.getFirst();
+        boolean isOwn = batch == null
+                || identical.stream().allMatch(one -> one.fate() == Fate.REVERSED || one.fate() == Fate.IDEMPOTENT)
+                || batch.position.isOwn(identical.stream().map(SagaEffect::step).toList());
+        earlier.remove(first.action(), first.step()::equals);
+        reach(first.step());
+        return isOwn ? decideSame(first) : decideOther(first, IDENTICAL, null);
+    }
+
+    private void reach(StepRecord step) {
+        if (batch != null) {
+            batch.position.reach(step);
         }
-        var about = batch.present(batch.in(target, request));
-        return earlier.remove(action, step -> step.target().equals(target) && batch.hasShortened(step, about));
+    }
+
+    private Decision carryOutNew() {
+        if (batch != null) {
+            batch.position.addNewEffect();
+        }
+        return new Decision.CarryOut();
+    }
+
+    private @Nullable SagaEffect takeSimilar(String action, boolean hasNewId, String target, JsonNode request) {
+        var open = earlier.ofAction(action).filter(one -> !compared.contains(one));
+        if (batch == null) {
+            return compare(open.filter(one -> hasNewId || one.step().target().equals(target)));
+        }
+        var about = batch.mentions.in(target, request);
+        var all = open.toList();
+        var first = batch.similar(all, hasNewId ? null : target, about);
+        var unreversed = batch.similar(
+                all.stream().filter(one -> one.fate() != Fate.REVERSED).toList(), hasNewId ? null : target, about);
+        // A reversed step of a lost message must not hide one that stands, and one question does not settle whose that
+        // is.
+        boolean isOwnReversed = first != null
+                && first.fate() == Fate.REVERSED
+                && batch.mentions.in(first.step()).sharesMessage(about);
+        return unreversed == null || isOwnReversed ? compare(Stream.ofNullable(first)) : unreversed;
+    }
+
+    private @Nullable SagaEffect compare(Stream<SagaEffect> candidates) {
+        var found = candidates.findFirst();
+        found.ifPresent(compared::add);
+        return found.orElse(null);
     }
 
     private @Nullable SagaEffect takeRenamed(StepKind kind) {
@@ -161,11 +250,7 @@ final class RetriedSaga {
     }
 
     private @Nullable SagaEffect takeFirst(Predicate<SagaEffect> test) {
-        return earlier.unreversed()
-                .filter(test)
-                .findFirst()
-                .map(one -> earlier.remove(one.action(), one.step()::equals))
-                .orElse(null);
+        return compare(earlier.unreversed().filter(one -> !compared.contains(one) && test.test(one)));
     }
 
     // The body sees the writes that it has left, and may therefore update what it has created.
@@ -214,7 +299,7 @@ final class RetriedSaga {
                 && footprint.sort() == Footprint.Sort.MESSAGE
                 && code.verb(effect.step().target()) instanceof VerbModel verb
                 && verb.shape().isBuiltIn();
-        return !isCarriedOutOnce || (confirmed == Effects.REPEAT && wasAsked(effect) && asked.endsWith(ONLY_ONCE))
+        return !isCarriedOutOnce || (answer == Effects.REPEAT && wasAsked(effect) && asked.endsWith(ONLY_ONCE))
                 ? new Decision.CarryOut()
                 : ask(effect, ONLY_ONCE);
     }
@@ -226,24 +311,28 @@ final class RetriedSaga {
     /**
      * A confirmation counts only for what the operator was told: before the retry, or when the run stopped here.
      *
+     * @param reached what the new step is
      * @param obstacle why the earlier step cannot stand for the new one; null if it can
      */
-    private Decision decideOther(SagaEffect effect, @Nullable String obstacle) {
-        boolean wasAsked = wasAsked(effect);
-        if (confirmed == Effects.REPEAT && (wasAsked || effect.fate() == Fate.UNSURE)) {
+    private Decision decideOther(SagaEffect effect, String reached, @Nullable String obstacle) {
+        var place = ", and step " + index + " of the retry is ";
+        var chosen = wasAsked(effect) && asked.contains(place) ? answer : null;
+        if (chosen == Effects.REPEAT
+                || (confirmed == Effects.REPEAT && effect.fate() == Fate.UNSURE && chosen == null)) {
             return new Decision.CarryOut();
         }
         // It may be the write of the message that has left the batch, so it cannot stand for this one.
         if (Footprint.isErasedWrite(effect.step(), code)) {
-            return ask(effect, ERASED);
+            return ask(effect, ERASED + place + "in its place." + ERASED_ADVICE);
         }
-        if (confirmed == Effects.KEEP && wasAsked && obstacle == null) {
+        if (chosen == Effects.KEEP && obstacle == null) {
             return new Decision.Keep(effect.step());
         }
         return ask(
                 effect,
                 (effect.fate() == Fate.STANDS ? " was not reversed" : " may not have been reversed")
-                        + ", and the retry has come to a similar step with other values. "
+                        + place
+                        + reached
                         + (obstacle == null ? KEEP_OR_REPEAT : obstacle + REPEAT_OR_CANCEL));
     }
 

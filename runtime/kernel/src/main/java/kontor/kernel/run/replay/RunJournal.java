@@ -28,10 +28,12 @@ import kontor.kernel.model.RuleAnalysis.SecretUse;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.model.UnreadableRows;
+import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.Doubts;
 import kontor.kernel.run.RandomTokens;
 import kontor.kernel.run.Refusals;
+import kontor.kernel.run.RetryQuestions;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Outgoing;
@@ -290,7 +292,7 @@ public final class RunJournal {
         if (retried == null || !levels.isOwn()) {
             return known;
         }
-        var decision = retried.decide(kind, target, request, hasArguments, chance, drawn());
+        var decision = retried.at(index).decide(kind, target, request, hasArguments, chance, drawn());
         return known == null ? follow(decision) : known;
     }
 
@@ -326,6 +328,9 @@ public final class RunJournal {
     private @Nullable StepRecord withEarlier(EarlierWork work, @Nullable StepRecord before) {
         var verdict = work.take(kind, target, request, hash, chance % CHANCES != 0);
         repeatedCall = verdict instanceof Verdict.Again again ? again : null;
+        if (verdict instanceof Verdict.Doubtful doubtful) {
+            return withDoubtful(work, doubtful, before);
+        }
         if (before != null) {
             return before;
         }
@@ -333,21 +338,42 @@ public final class RunJournal {
             case Verdict.Done(var done) -> addCopy(done, request);
             case Verdict.Again again -> again.step().reopened(index, hash, request);
             case Verdict.New _ when !(lineup.cutOff() && kind.writesBeforeItsRecord()) -> null;
-            case Verdict.New _, Verdict.Unsure _ -> {
-                requireConsent();
+            case Verdict.New _, Verdict.Unsure _, Verdict.Doubtful _ -> {
+                requireConsent(BatchQuestions.unsure(kind, target));
                 yield null;
             }
         };
     }
 
-    private void requireConsent() {
+    private @Nullable StepRecord withDoubtful(
+            EarlierWork work, Verdict.Doubtful doubtful, @Nullable StepRecord before) {
+        var original = doubtful.step();
+        if (before != null) {
+            if (before.startedAt().equals(original.startedAt())
+                    && Objects.equals(before.outcome(), original.outcome())) {
+                work.keep(doubtful);
+            }
+            return before;
+        }
+        var question = BatchQuestions.doubtful(kind, target, doubtful.doubt());
+        if (RetryQuestions.answer(run) == Effects.KEEP && RetryQuestions.of(run).equals(question)) {
+            work.keep(doubtful);
+            return addCopy(original, request);
+        }
+        requireConsent(question);
+        return null;
+    }
+
+    /** Stops before the body reads the answer to a call that was made again with its key, if that may be the answer to the longer list. */
+    void checkRepeatedCall(Outcome answer) {
+        if (repeatedCall != null && ListAnswers.isLongerThan(answer, repeatedCall.entries())) {
+            requireConsent(BatchQuestions.longerAnswer(index));
+        }
+    }
+
+    private void requireConsent(String question) {
         if (!lineup.repeats()) {
-            finish(
-                    new End.Stopped(
-                            Code.BATCH_MAY_REPEAT,
-                            "the batch has lost a message, and may have done its next step (" + kind + " " + target
-                                    + ") before that. Look at its steps, and at those of a cancelled run that has executed it, unless retention has"
-                                    + " deleted that. A retry carries out this step and all later ones in doubt, even if they were done"));
+            finish(new End.Stopped(Code.BATCH_MAY_REPEAT, question));
         }
     }
 

@@ -127,12 +127,19 @@ public final class SagaEffects {
     // A step that was kept has the start of its original. The hash of own code covers only its name.
     private static boolean isSameOrKept(StepRecord earlier, StepRecord step) {
         return step.outcome() != null
-                && (earlier.hash().equals(step.hash()) || earlier.startedAt().equals(step.startedAt()));
+                && (earlier.hash().equals(step.hash())
+                        || (earlier.startedAt().equals(step.startedAt())
+                                && step.outcome().equals(earlier.outcome())));
     }
 
     /** Returns those that no step has matched, and that were not reversed for certain. */
     Stream<SagaEffect> unreversed() {
         return unmatched.values().stream().flatMap(List::stream).filter(one -> one.fate() != Fate.REVERSED);
+    }
+
+    /** Returns the unmatched effects of an action. */
+    Stream<SagaEffect> ofAction(String action) {
+        return unmatched.getOrDefault(action, List.of()).stream();
     }
 
     /** Matches the first effect of an action that passes a test. Returns null if there is none. */

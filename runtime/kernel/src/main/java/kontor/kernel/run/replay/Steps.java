@@ -576,6 +576,7 @@ public final class Steps {
         var before = journal.begin(StepKind.CALL, target, request);
         var replaced = replaced(target);
         if (before != null && before.outcome() != null) {
+            journal.checkRepeatedCall(before.outcome());
             return before.outcome() instanceof Done(var value)
                     ? new Done(journal.secrets().restored(before, reply, value))
                     : before.outcome();
@@ -592,6 +593,7 @@ public final class Steps {
             journal.secrets().keep(journal.index(), started, attempts, reply, value);
         }
         journal.addObserved(shown(outcome, reply), started, attempts);
+        journal.checkRepeatedCall(outcome);
         return outcome;
     }
 

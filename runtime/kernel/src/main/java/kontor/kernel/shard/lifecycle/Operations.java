@@ -7,11 +7,13 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.Doubts;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.Rereading;
+import kontor.kernel.run.RetryQuestions;
 import kontor.kernel.run.RunPhase;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -237,7 +239,9 @@ public final class Operations {
         batches.tell(run.in(RunState.WAITING), active.steps(), now.clock(), out);
         var changed = new ArrayList<>(Doubts.waive(active.steps()));
         changed.addAll(Rereading.forget(active.steps(), now.date()));
-        changed.addAll(BatchSteps.allowRepeats(run, active.steps()));
+        if (RetryQuestions.answer(run) != Effects.KEEP) {
+            changed.addAll(BatchSteps.allowRepeats(run, active.steps()));
+        }
         if (!changed.isEmpty()) {
             out.event(new ShardEvent.Stepped(run.id(), changed));
         }

@@ -1,0 +1,35 @@
+package kontor.kernel.run.replay;
+
+import kontor.kernel.run.RetryQuestions;
+import kontor.kernel.run.StepKind;
+
+/** The texts with which a batch that has lost a message stops for an operator. */
+final class BatchQuestions {
+    private static final String CONSENT = " carries out this step and all later ones in doubt, even if they were done";
+
+    private BatchQuestions() {}
+
+    static String unsure(StepKind kind, String target) {
+        return mayHaveDone(kind, target)
+                + " Look at its steps, and at those of a cancelled run that has executed it, unless retention has deleted that. A retry"
+                + CONSENT;
+    }
+
+    static String doubtful(StepKind kind, String target, String doubt) {
+        return mayHaveDone(kind, target) + " " + doubt + " To skip the new step and give it that result, retry "
+                + RetryQuestions.KEEP + ". Any other retry" + CONSENT;
+    }
+
+    static String longerAnswer(int step) {
+        return "the batch has lost a message, and step " + step
+                + " has repeated its call with the same idempotency key, so it may have got the answer to the longer list. "
+                + RetryQuestions.BY_POSITION
+                + " In that case, do what is left manually and cancel each run of the batch. A retry continues with this answer, and"
+                + " carries out all later steps in doubt, even if they were done";
+    }
+
+    private static String mayHaveDone(StepKind kind, String target) {
+        return "the batch has lost a message, and may have done its next step (" + kind + " " + target
+                + ") before that.";
+    }
+}
