@@ -1,10 +1,12 @@
 package kontor.kernel.lint;
 
+import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,10 +22,11 @@ final class BranchUndos {
     private static final Set<String> CHOICES = Set.of("undoWithParent", "keepCompleted");
     private static final String OPTIONS = "kontor/sdk/words/Branching";
     private static final String CHOICE = "kontor/sdk/words/CompletedBranches";
+    private static final int LIBRARY_DEPTH = 3;
 
     private final String rule;
-    private final ClassFiles files;
-    private final List<Method> code;
+    private final ClassIndex classes;
+    private final RuleCalls code;
     private final List<Caveat> warnings = new ArrayList<>();
     private final Map<String, Boolean> choosing = new HashMap<>();
 
@@ -31,16 +34,16 @@ final class BranchUndos {
 
     private record Lambda(List<MethodKey> bodies) {}
 
-    private BranchUndos(String rule, ClassFiles files, List<Method> code) {
+    private BranchUndos(String rule, ClassIndex classes, RuleCalls code) {
         this.rule = rule;
-        this.files = files;
+        this.classes = classes;
         this.code = code;
     }
 
     /** Returns a warning for each such call in the code of a rule. */
-    static List<Caveat> in(String rule, ClassFiles files, List<Method> code) {
-        var scan = new BranchUndos(rule, files, code);
-        for (var method : code) {
+    static List<Caveat> in(String rule, ClassIndex classes, RuleCalls code) {
+        var scan = new BranchUndos(rule, classes, code);
+        for (var method : code.methods()) {
             if (calls(method.model()).anyMatch(SdkCalls::branches)) {
                 method.model().code().ifPresent(body -> Operands.follow(body, scan.new Walk(method)));
             }
@@ -61,27 +64,43 @@ final class BranchUndos {
                 && (CHOICES.contains(call.name()) || call.descriptor().contains(CHOICE));
     }
 
-    private Stream<MethodModel> methodsOf(String owner) {
-        var type = owner.startsWith("kontor/sdk/") || owner.startsWith("java/") ? null : files.type(owner);
-        return type == null ? Stream.empty() : type.methods().stream();
-    }
-
     // Options that are made elsewhere are not followed, so any choice in their class counts.
     private boolean hasChoice(String owner) {
         return choosing.computeIfAbsent(
-                owner, _ -> methodsOf(owner).flatMap(BranchUndos::calls).anyMatch(BranchUndos::chooses));
+                owner,
+                _ -> classes.methods(owner, null).stream()
+                        .flatMap(method -> calls(method.model()))
+                        .anyMatch(BranchUndos::chooses));
     }
 
-    /** Follows the calls within the rule's code, and those into other packages as far as {@code beyond} more. */
-    private boolean reachesUndo(MethodKey key, int beyond, Set<MethodKey> seen) {
-        int left = code.stream().anyMatch(own -> own.key().equals(key)) ? beyond : beyond - 1;
-        return left >= 0
-                && seen.add(key)
-                && methodsOf(key.owner())
-                        .filter(method -> method.methodName().equalsString(key.name())
-                                && method.methodType().equalsString(key.descriptor()))
-                        .anyMatch(method -> UndoScan.callsUndo(method)
-                                || calls(method).anyMatch(call -> reachesUndo(call, left, seen)));
+    private boolean hasChoice(FieldInstruction load) {
+        var owner = load.owner().asInternalName();
+        return hasChoice(owner)
+                || classes.supertypes(owner).stream()
+                        .filter(name -> classes.type(name) instanceof ClassModel type
+                                && type.fields().stream()
+                                        .anyMatch(field -> field.fieldName()
+                                                .equalsString(load.name().stringValue())))
+                        .anyMatch(this::hasChoice);
+    }
+
+    private boolean reachesUndo(List<Method> bodies) {
+        record Visit(Method method, int libraryDepth) {}
+        var seen = new HashSet<MethodKey>();
+        var waiting = new ArrayDeque<Visit>();
+        bodies.forEach(body -> waiting.add(new Visit(body, 0)));
+        while (!waiting.isEmpty()) {
+            var visit = waiting.remove();
+            var method = visit.method();
+            int depth = code.isOwn(method) ? 0 : visit.libraryDepth() + 1;
+            if (depth <= LIBRARY_DEPTH && seen.add(method.key())) {
+                if (UndoScan.callsUndo(method.model())) {
+                    return true;
+                }
+                code.reachedFrom(method).forEach(next -> waiting.add(new Visit(next, depth)));
+            }
+        }
+        return false;
     }
 
     private final class Walk implements Operands.Interpreter {
@@ -93,9 +112,7 @@ final class BranchUndos {
 
         @Override
         public Object field(FieldInstruction load) {
-            return load.type().stringValue().contains(OPTIONS)
-                    ? new Options(hasChoice(load.owner().asInternalName()))
-                    : Operands.UNKNOWN;
+            return load.type().stringValue().contains(OPTIONS) ? new Options(hasChoice(load)) : Operands.UNKNOWN;
         }
 
         @Override
@@ -106,7 +123,7 @@ final class BranchUndos {
         @Override
         public Object call(InvokeInstruction instruction, List<Object> arguments, int line) {
             var call = MethodKey.of(instruction);
-            if (SdkCalls.choosesUndo(call) && !isChosen(call, arguments) && hasUndo(arguments.getLast())) {
+            if (SdkCalls.choosesUndo(call) && !isChosen(call, arguments) && hasUndo(instruction, arguments.getLast())) {
                 warnings.add(new Caveat(
                         warning(call.name(), new Frame(method, line, null, false, 0)),
                         call.name().equals("each") ? null : Rule.Guarantee.UNDO_BRANCHES));
@@ -116,7 +133,13 @@ final class BranchUndos {
             }
             return call.owner().equals(OPTIONS) && !chooses(call)
                     ? arguments.getFirst()
-                    : new Options(chooses(call) || hasChoice(call.owner()));
+                    : new Options(chooses(call) || leadsToChoice(call));
+        }
+
+        private boolean leadsToChoice(MethodKey call) {
+            return hasChoice(call.owner())
+                    || code.callees(method, call).stream()
+                            .anyMatch(callee -> hasChoice(callee.key().owner()));
         }
 
         private boolean isChosen(MethodKey call, List<Object> arguments) {
@@ -125,16 +148,19 @@ final class BranchUndos {
             }
             return arguments.get(arguments.size() - 2) instanceof Options(boolean choose)
                     ? choose
-                    : code.stream().anyMatch(own -> hasChoice(own.key().owner()));
+                    : code.methods().stream()
+                            .anyMatch(own -> hasChoice(own.key().owner()));
         }
 
-        // A body that was passed in may be any method but the rule's own and this one.
-        private boolean hasUndo(Object body) {
-            return body instanceof Lambda(var bodies)
-                    ? bodies.stream().anyMatch(key -> reachesUndo(key, 3, new HashSet<>()))
-                    : code.stream()
-                            .skip(1)
-                            .anyMatch(other -> !other.key().equals(method.key()) && UndoScan.callsUndo(other.model()));
+        // A body that was passed in may be any of the rule's that has its type.
+        private boolean hasUndo(InvokeInstruction call, Object body) {
+            if (body instanceof Lambda(var bodies)) {
+                return reachesUndo(bodies.stream()
+                        .flatMap(key -> code.callees(method, key).stream())
+                        .toList());
+            }
+            var type = call.typeSymbol().parameterList().getLast().descriptorString();
+            return reachesUndo(code.bodiesOfType(type.replaceAll("^L|;$", ""), method));
         }
     }
 

@@ -122,11 +122,12 @@ public final class BusinessCode {
                 waits.verbs());
 
         var awaited = waits.awaited();
+        var data = new DataScan(built, facts, wires, index, own, resources);
+        var calls = new PossibleCalls(data.calls(), own, built.rules(), facts);
+        facts.findWarnings(data.calls());
         if (waits.sites().stream().anyMatch(site -> site.filter() != WaitScan.Filter.SAFE)) {
             facts.addMistakes(new DroppedEvents(index, own, wires)::in);
         }
-        var data = new DataScan(built, facts, wires, index, own, resources);
-        var calls = new PossibleCalls(data.calls(), own, built.rules(), facts);
         this.analysis = new Analysis(
                 indexes,
                 businesses,

@@ -126,20 +126,14 @@ final class CallWalk {
         if (!call.isVirtual()) {
             initialise(target.owner(), from);
         }
-        if (target.name().equals("<init>") && !isChained(target, from)) {
+        if (target.name().equals("<init>")
+                && !classes.isChained(target, from.method().key())) {
             instantiated(target.owner(), from);
         }
         enter(classes.resolve(target), from);
         if (call.isVirtual() && (from.libraryDepth() == 0 || classes.type(target.owner()) != null)) {
             dispatch.call(target, from).forEach(this::follow);
         }
-    }
-
-    /** Whether this is {@code super(...)} or {@code this(...)}. */
-    private boolean isChained(MethodKey constructor, Frame from) {
-        var caller = from.method().key();
-        return caller.name().equals("<init>")
-                && classes.supertypes(caller.owner()).contains(constructor.owner());
     }
 
     private void instantiated(String type, Frame from) {

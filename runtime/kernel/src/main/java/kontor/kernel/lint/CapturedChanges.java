@@ -31,8 +31,8 @@ final class CapturedChanges {
     private static final Pattern PART =
             Pattern.compile("get|getFirst|getLast|getOrDefault|values|keySet|entrySet|iterator|subList|reversed");
 
-    private final Map<MethodKey, Method> methods = new HashMap<>();
-    private final Bodies bodies = new Bodies(methods::get);
+    private final RuleCalls code;
+    private final Bodies bodies;
     private final Map<MethodKey, Map<Integer, Change>> known = new HashMap<>();
     private final Set<Change> found = new LinkedHashSet<>();
 
@@ -51,29 +51,26 @@ final class CapturedChanges {
     /** A lambda, with its changes to the values that it has captured. */
     private record Lambda(List<Change> changes) {}
 
-    private CapturedChanges(List<Method> code) {
-        code.forEach(method -> methods.put(method.key(), method));
+    private CapturedChanges(RuleCalls code) {
+        this.code = code;
+        this.bodies = new Bodies(code::method);
     }
 
-    static List<Change> in(List<Method> code) {
+    static List<Change> in(RuleCalls code) {
         var scan = new CapturedChanges(code);
-        code.forEach(method -> scan.changedArguments(method.key()));
+        code.methods().forEach(scan::changedArguments);
         return List.copyOf(scan.found);
     }
 
     /** Returns the changes that a method makes to its arguments, by their numbers. */
-    private Map<Integer, Change> changedArguments(MethodKey key) {
-        var method = methods.get(key);
-        if (method == null) {
-            return Map.of();
-        }
+    private Map<Integer, Change> changedArguments(Method method) {
         // Noting the map first ends a recursion.
         var changes = new HashMap<Integer, Change>();
-        var earlier = known.putIfAbsent(key, changes);
+        var earlier = known.putIfAbsent(method.key(), changes);
         if (earlier == null) {
             method.model()
                     .code()
-                    .ifPresent(code -> Operands.follow(code, new Walk(method, changes), Bodies.arguments(method)));
+                    .ifPresent(body -> Operands.follow(body, new Walk(method, changes), Bodies.arguments(method)));
         }
         return earlier == null ? changes : earlier;
     }
@@ -85,10 +82,9 @@ final class CapturedChanges {
 
     // Kotlin assigns properties with setters. Other methods may change their receiver harmlessly, as when they fill a
     // cache.
-    private boolean isOwnSetter(MethodKey call) {
-        var method = methods.get(call);
-        return method != null
-                && SETTER.matcher(call.name()).matches()
+    private static boolean isSetter(Method method) {
+        var call = method.key();
+        return SETTER.matcher(call.name()).matches()
                 && call.descriptor().endsWith(")V")
                 && !method.model().flags().has(AccessFlag.STATIC)
                 && method.model().code().stream()
@@ -120,9 +116,16 @@ final class CapturedChanges {
         }
 
         private Map<Integer, Change> changesOf(MethodKey callee, int line) {
-            return changesFirstArgument(callee) || isOwnSetter(callee)
-                    ? Map.of(0, change(Reach.written(callee.owner(), callee.name()), line))
-                    : Map.copyOf(changedArguments(callee));
+            // The arguments of a lambda begin with what it has captured, so their numbers are not those of the call.
+            var targets = code.callees(method, callee).stream()
+                    .filter(target -> target.key().name().equals(callee.name()) && code.method(target.key()) != null)
+                    .toList();
+            if (changesFirstArgument(callee) || targets.stream().anyMatch(CapturedChanges::isSetter)) {
+                return Map.of(0, change(Reach.written(callee.owner(), callee.name()), line));
+            }
+            var all = new HashMap<Integer, Change>();
+            targets.forEach(target -> changedArguments(target).forEach(all::putIfAbsent));
+            return all;
         }
 
         @Override

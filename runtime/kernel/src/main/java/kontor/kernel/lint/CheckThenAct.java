@@ -20,7 +20,7 @@ final class CheckThenAct {
     /** These check and write in one step. */
     private static final Set<String> CONDITIONAL = Set.of("tryCreate", "tryUpdate");
 
-    private final ReachableCode code;
+    private final RuleCalls code;
     private final Set<MethodKey> entered = new HashSet<>();
     private final Set<MethodKey> idle = new HashSet<>();
     private final List<Integer> lines = new ArrayList<>();
@@ -39,27 +39,27 @@ final class CheckThenAct {
      */
     record Finding(int read, int call, int write, boolean waits) {}
 
-    private CheckThenAct(ReachableCode code) {
+    private CheckThenAct(RuleCalls code) {
         this.code = code;
     }
 
-    static @Nullable Finding find(ReachableCode code) {
+    static @Nullable Finding find(RuleCalls code) {
         var scan = new CheckThenAct(code);
-        code.methods().stream().limit(1).forEach(method -> scan.follow(method.key()));
+        code.methods().stream().limit(1).forEach(scan::follow);
         return scan.lines.size() < 3
                 ? null
                 : new Finding(scan.lines.get(0), scan.lines.get(1), scan.lines.get(2), scan.waits);
     }
 
-    private void follow(MethodKey key) {
-        int index = idle.contains(key) ? -1 : code.index(key);
+    private void follow(Method method) {
+        var key = method.key();
         // Nothing changes a finding once it has its three lines.
-        if (index < 0 || lines.size() == 3 || !entered.add(key)) {
+        if (idle.contains(key) || lines.size() == 3 || !entered.add(key)) {
             return;
         }
         int verbsBefore = verbs;
         int caller = line;
-        code.methods().get(index).model().code().ifPresent(body -> body.forEach(this::take));
+        method.model().code().ifPresent(body -> body.forEach(element -> take(element, method)));
         line = caller;
         entered.remove(key);
         // Otherwise helpers that call each other would be followed exponentially often.
@@ -68,22 +68,18 @@ final class CheckThenAct {
         }
     }
 
-    private void take(CodeElement element) {
+    private void take(CodeElement element, Method caller) {
         switch (element) {
             case LineNumber number -> line = number.line();
-            case InvokeDynamicInstruction lambda -> MethodKey.handles(lambda).forEach(this::call);
-            case InvokeInstruction call ->
-                call(new MethodKey(
-                        call.owner().asInternalName(),
-                        call.name().stringValue(),
-                        call.type().stringValue()));
+            case InvokeDynamicInstruction lambda -> MethodKey.handles(lambda).forEach(key -> call(key, caller));
+            case InvokeInstruction call -> call(MethodKey.of(call), caller);
             default -> {
                 // Cannot reach a verb.
             }
         }
     }
 
-    private void call(MethodKey key) {
+    private void call(MethodKey key, Method caller) {
         if (key.owner().equals(SdkCalls.TRANSACTION)) {
             verbs++;
             transactionWrites |= WRITES.contains(key.name());
@@ -101,8 +97,8 @@ final class CheckThenAct {
             waitsSinceRead = true;
         } else if (SdkCalls.callsOutside(key)) {
             reach(1);
-        } else {
-            follow(key);
+        } else if (code.callee(caller, key) instanceof Method callee) {
+            follow(callee);
         }
     }
 

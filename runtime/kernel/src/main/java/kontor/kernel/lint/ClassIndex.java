@@ -87,6 +87,11 @@ final class ClassIndex {
         return all;
     }
 
+    /** Whether the call of a constructor is {@code super(...)} or {@code this(...)}. */
+    boolean isChained(MethodKey constructor, MethodKey caller) {
+        return caller.name().equals("<init>") && supertypes(caller.owner()).contains(constructor.owner());
+    }
+
     /** Returns the code that a class declares or inherits for a method. */
     @Nullable
     Method resolve(MethodKey key) {

@@ -39,14 +39,28 @@ final class Dispatch {
     }
 
     List<Pair> call(MethodKey method, Frame from) {
-        var pairs = new ArrayList<Pair>();
-        if (called.add(List.of(method, from.inBody(), from.libraryDepth()))) {
-            var site = new Site(method, from);
-            calls.computeIfAbsent(method.owner(), _ -> new ArrayList<>()).add(site);
-            instances.getOrDefault(method.owner(), Set.of()).forEach(type -> pair(site, type, pairs));
-            lambdas.forEach(lambda -> pair(site, lambda, pairs));
+        if (!called.add(List.of(method, from.inBody(), from.libraryDepth()))) {
+            return List.of();
         }
+        calls.computeIfAbsent(method.owner(), _ -> new ArrayList<>()).add(new Site(method, from));
+        return receivers(method, from);
+    }
+
+    /** Returns all pairs that a call has so far, without adding the call. */
+    List<Pair> receivers(MethodKey method, Frame from) {
+        var pairs = new ArrayList<Pair>();
+        var site = new Site(method, from);
+        instancesOf(method.owner()).forEach(type -> pair(site, type, pairs));
+        lambdas.forEach(lambda -> pair(site, lambda, pairs));
         return pairs;
+    }
+
+    Set<String> instancesOf(String type) {
+        return instances.getOrDefault(type, Set.of());
+    }
+
+    List<Use.Lambda> lambdasOf(String type) {
+        return lambdas.stream().filter(lambda -> lambda.type().equals(type)).toList();
     }
 
     List<Pair> instance(String type) {

@@ -38,7 +38,7 @@ final class HazardScan {
     /** Helpers that call each other could otherwise be followed exponentially often. */
     private static final int MAX_METHODS = 2_000;
 
-    private final ReachableCode code;
+    private final RuleCalls code;
     private final Wires wires;
     private final Hazards found =
             new Hazards(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new EnumMap<>(Kind.class));
@@ -72,23 +72,21 @@ final class HazardScan {
 
     private record Lambda(String type, List<MethodKey> bodies) {}
 
-    private HazardScan(ReachableCode code, Wires wires) {
+    private HazardScan(RuleCalls code, Wires wires) {
         this.code = code;
         this.wires = wires;
     }
 
-    static Hazards of(ReachableCode code, Wires wires) {
+    static Hazards of(RuleCalls code, Wires wires) {
         var scan = new HazardScan(code, wires);
-        code.methods().stream().limit(1).forEach(method -> scan.follow(method.key()));
+        code.methods().stream().limit(1).forEach(method -> scan.follow(method));
         return scan.found;
     }
 
-    private void follow(MethodKey key) {
-        int index = code.index(key);
-        if (index >= 0 && methods++ < MAX_METHODS && entered.add(key)) {
-            var method = code.methods().get(index);
+    private void follow(@Nullable Method method) {
+        if (method != null && methods++ < MAX_METHODS && entered.add(method.key())) {
             method.model().code().ifPresent(body -> new Walk(method, body).run());
-            entered.remove(key);
+            entered.remove(method.key());
         }
     }
 
@@ -260,7 +258,7 @@ final class HazardScan {
                     given.forEach(this::execute);
                 }
             } else if (SdkCalls.callsOutside(call) || SdkCalls.sends(call)) {
-                given.forEach(lambda -> lambda.bodies().forEach(HazardScan.this::follow));
+                given.forEach(lambda -> lambda.bodies().forEach(this::enter));
                 effect();
                 course.mayFail |= SdkCalls.callsOutside(call);
             } else if (SdkCalls.drawsToken(call)) {
@@ -272,15 +270,18 @@ final class HazardScan {
                 if (call.name().startsWith("forEach")) {
                     given.forEach(this::execute);
                 }
-                follow(call);
+                enter(call);
             }
+        }
+
+        private void enter(MethodKey target) {
+            follow(code.callee(method, target));
         }
 
         private boolean waitsLikeItsSiblings(Lambda branch) {
             return branch.bodies().stream()
-                    .map(code::index)
-                    .anyMatch(index -> index >= 0
-                            && EqualWaits.in(code.methods().get(index).model()));
+                    .anyMatch(target ->
+                            code.callee(method, target) instanceof Method callee && EqualWaits.in(callee.model()));
         }
 
         private void effect() {
@@ -328,7 +329,7 @@ final class HazardScan {
         private void db(MethodKey call) {
             var given = lambdasOf(call);
             if (call.name().equals("atomically")) {
-                given.forEach(lambda -> lambda.bodies().forEach(HazardScan.this::follow));
+                given.forEach(lambda -> lambda.bodies().forEach(this::enter));
                 collected.forEach(Runnable::run);
                 collected.clear();
                 guarded.clear();

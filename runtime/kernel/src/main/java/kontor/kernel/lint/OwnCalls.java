@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds all of a business's own methods that a rule may execute. Unlike {@link CallWalk}, whose warnings must be rare, it errs on the
@@ -50,8 +51,18 @@ final class OwnCalls {
         }
     }
 
+    ClassIndex classes() {
+        return classes;
+    }
+
     UseIndex uses() {
         return uses;
+    }
+
+    /** Returns null for a method of a library. One that uses the language counts as own code. */
+    @Nullable
+    Method method(MethodKey key) {
+        return own.contains(key.owner()) ? classes.resolve(key) : classes.ownMethod(key);
     }
 
     /** Returns the methods in the order in which the code mentions them. */
@@ -64,9 +75,7 @@ final class OwnCalls {
         var found = new ArrayList<Method>();
         var waiting = new ArrayDeque<>(roots);
         while (!waiting.isEmpty()) {
-            var key = waiting.removeFirst();
-            // A library that uses the language counts as own code.
-            var method = own.contains(key.owner()) ? classes.resolve(key) : classes.ownMethod(key);
+            var method = method(waiting.removeFirst());
             if (method != null && seen.add(method.key())) {
                 found.add(method);
                 for (var use : uses.of(method).reversed()) {

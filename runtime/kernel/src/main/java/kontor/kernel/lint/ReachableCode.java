@@ -62,9 +62,13 @@ final class ReachableCode {
     /** Returns a class of the rule's own business, or null for any other class. */
     @Nullable
     ClassModel own(String name) {
+        return contains(name) ? classes.apply(name) : null;
+    }
+
+    /** Whether a class is in the rule's package or one of its subpackages. */
+    boolean contains(String name) {
         // The unnamed package has no subpackages: its empty prefix would match every class.
-        var here = home.isEmpty() ? name.indexOf('/') < 0 : name.startsWith(home);
-        return here ? classes.apply(name) : null;
+        return home.isEmpty() ? name.indexOf('/') < 0 : name.startsWith(home);
     }
 
     private void visit(MethodKey key) {

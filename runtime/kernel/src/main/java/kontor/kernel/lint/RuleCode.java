@@ -3,7 +3,10 @@ package kontor.kernel.lint;
 import java.lang.invoke.SerializedLambda;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kontor.kernel.message.Ids;
+import kontor.kernel.model.DataUse;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the code of a rule's lambda, and of the methods of its own business that it calls. */
@@ -50,12 +53,10 @@ public final class RuleCode {
             return code == null ? Ids.hash(lambda.getClass().getName()) : Fingerprint.of(code);
         }
 
-        CheckThenAct.@Nullable Finding checkThenAct() {
-            return code == null ? null : CheckThenAct.find(code);
-        }
-
-        Hazards hazards(Wires wires) {
-            return code == null ? Hazards.NONE : HazardScan.of(code, wires);
+        /** Returns null if the code could not be read. */
+        @Nullable
+        RuleCalls calls(OwnCalls own) {
+            return code == null ? null : new RuleCalls(code, captured(lambda), own);
         }
 
         List<Method> methods() {
@@ -82,15 +83,27 @@ public final class RuleCode {
         }
     }
 
+    static @Nullable MethodKey body(Object lambda) {
+        return serialForm(lambda) instanceof SerializedLambda form
+                ? new MethodKey(form.getImplClass(), form.getImplMethodName(), form.getImplMethodSignature())
+                : null;
+    }
+
+    private static List<String> captured(Object lambda) {
+        return Stream.ofNullable(serialForm(lambda))
+                .flatMap(form -> IntStream.range(0, form.getCapturedArgCount()).mapToObj(form::getCapturedArg))
+                .filter(value -> value != null && !value.getClass().isHidden())
+                .map(value -> DataUse.nameOf(value.getClass()))
+                .toList();
+    }
+
     // This is the only reason why rules' lambdas are serializable: the serial form names the method that holds the
     // body.
-    static @Nullable MethodKey body(Object lambda) {
+    private static @Nullable SerializedLambda serialForm(Object lambda) {
         try {
             var replace = lambda.getClass().getDeclaredMethod("writeReplace");
             replace.setAccessible(true);
-            return replace.invoke(lambda) instanceof SerializedLambda form
-                    ? new MethodKey(form.getImplClass(), form.getImplMethodName(), form.getImplMethodSignature())
-                    : null;
+            return replace.invoke(lambda) instanceof SerializedLambda form ? form : null;
         } catch (ReflectiveOperationException e) {
             // An ordinary class, not a lambda.
             return null;

@@ -22,7 +22,6 @@ final class RuleFacts {
     private static final Map<Class<?>, Analysis> BUILT_IN = new ConcurrentHashMap<>();
 
     private final Map<Class<?>, Analysis> builtIn;
-    private final ClassFiles files;
     private final RuleCode code;
     private final Wires wires;
     private final List<DeterminismLint.Finding> findings = new ArrayList<>();
@@ -33,6 +32,7 @@ final class RuleFacts {
     private final Map<String, Hazards> hazards = new HashMap<>();
     private final Map<Body, String> fingerprints = new HashMap<>();
     private final Map<String, List<MethodKey>> bodies = new HashMap<>();
+    private final Map<String, RuleCode.Reading> readings = new HashMap<>();
     private final Set<String> seemingWithoutUndo = new HashSet<>();
 
     /** The code of a rule. All lambdas of one class have the same instructions. */
@@ -43,18 +43,13 @@ final class RuleFacts {
     }
 
     private record Analysis(
-            String fingerprint,
-            Facts facts,
-            List<DeterminismLint.Finding> findings,
-            CheckThenAct.@Nullable Finding race,
-            boolean seemsWithoutUndo) {}
+            String fingerprint, Facts facts, List<DeterminismLint.Finding> findings, boolean seemsWithoutUndo) {}
 
     RuleFacts(ClassFiles files, Wires wires) {
         // A caller that withholds their class files or their vocabulary gets other results, which nobody else may see.
         boolean seesBuiltIn =
                 wires.hasBuiltIn() && files.type(BuiltIn.class.getName().replace('.', '/')) != null;
         this.builtIn = seesBuiltIn ? BUILT_IN : new HashMap<>();
-        this.files = files;
         this.code = new RuleCode(files);
         this.wires = wires;
     }
@@ -63,13 +58,12 @@ final class RuleFacts {
     String read(String rule, Object lambda) {
         lambdas.put(rule, lambda);
         var analysis = lambda.getClass().getNestHost() == BuiltIn.class
-                ? builtIn.computeIfAbsent(lambda.getClass(), _ -> analyze(code.read(lambda), null))
+                ? builtIn.computeIfAbsent(lambda.getClass(), _ -> analyze(code.read(lambda)))
                 : analyzeOwn(rule, code.read(lambda));
         var fingerprint = analysis.fingerprint();
         fingerprints.put(new Body(rule, lambda.getClass()), fingerprint);
         findings.addAll(analysis.findings());
         byFingerprint.put(fingerprint, analysis.facts());
-        races.computeIfAbsent(fingerprint, _ -> analysis.race());
         if (analysis.seemsWithoutUndo()) {
             seemingWithoutUndo.add(fingerprint);
         }
@@ -80,20 +74,32 @@ final class RuleFacts {
         if (!rule.startsWith(BuiltIn.class.getSimpleName() + ".")) {
             bodies.put(
                     rule, reading.methods().stream().limit(1).map(Method::key).toList());
-            var captured = CapturedChanges.in(reading.methods()).stream().map(change -> change.warning(rule));
-            var inEveryEdition = Stream.concat(captured, UnthrownRefusals.in(rule, reading.methods()).stream())
-                    .map(warning -> new Caveat(warning, null));
-            mistakes.put(
-                    rule,
-                    Stream.concat(inEveryEdition, BranchUndos.in(rule, files, reading.methods()).stream())
-                            .toList());
-            hazards.put(rule, reading.hazards(wires));
+            readings.put(rule, reading);
         }
-        return analyze(reading, reading.checkThenAct());
+        return analyze(reading);
     }
 
-    // Nobody is warned of a race in a built-in rule, whose many paths take long to follow.
-    private Analysis analyze(RuleCode.Reading rule, CheckThenAct.@Nullable Finding race) {
+    /** Looks for mistakes and races in the businesses' rules. Neither the model nor the manifest depends on them. */
+    void findWarnings(OwnCalls own) {
+        readings.forEach((rule, reading) -> {
+            if (reading.calls(own) instanceof RuleCalls calls) {
+                mistakes.put(rule, mistakesIn(rule, calls, own.classes()));
+                hazards.put(rule, HazardScan.of(calls, wires));
+                races.computeIfAbsent(rule, _ -> CheckThenAct.find(calls));
+            }
+        });
+        readings.clear();
+    }
+
+    private static List<Caveat> mistakesIn(String rule, RuleCalls calls, ClassIndex classes) {
+        var captured = CapturedChanges.in(calls).stream().map(change -> change.warning(rule));
+        var inEveryEdition = Stream.concat(captured, UnthrownRefusals.in(rule, calls.methods()).stream())
+                .map(warning -> new Caveat(warning, null));
+        return Stream.concat(inEveryEdition, BranchUndos.in(rule, classes, calls).stream())
+                .toList();
+    }
+
+    private Analysis analyze(RuleCode.Reading rule) {
         var words = new TreeSet<String>();
         var waits = new ArrayList<WaitScan.Wait>();
         for (var method : rule.methods()) {
@@ -108,8 +114,7 @@ final class RuleFacts {
                     }));
         }
         var facts = new Facts(List.copyOf(rule.does(wires)), Collections.unmodifiableSet(words), waits);
-        return new Analysis(
-                rule.fingerprint(), facts, rule.findings(), race, UndoScan.seemsWithoutUndo(rule.methods()));
+        return new Analysis(rule.fingerprint(), facts, rule.findings(), UndoScan.seemsWithoutUndo(rule.methods()));
     }
 
     /** Adds the warnings of a scan that gets the name and the method of each rule. */
@@ -166,7 +171,7 @@ final class RuleFacts {
     }
 
     CheckThenAct.@Nullable Finding race(RuleModel rule) {
-        return races.get(rule.fingerprint());
+        return races.get(rule.name());
     }
 
     @Nullable

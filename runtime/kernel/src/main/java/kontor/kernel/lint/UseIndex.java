@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import kontor.kernel.message.Ids;
+import org.jspecify.annotations.Nullable;
 
 /** The calls, reads and lambdas in the methods of a release. Each method is read once. */
 final class UseIndex {
@@ -14,6 +15,9 @@ final class UseIndex {
     private final Bodies bodies;
     private final Map<MethodKey, List<Use>> uses = new HashMap<>();
     private final Map<Use.Field, List<Use.Lambda>> held = new HashMap<>();
+    private final Map<Use.Field, List<Use>> filling = new HashMap<>();
+    private final Map<MethodKey, Map<MethodKey, Use.Call>> calls = new HashMap<>();
+    private final Map<MethodKey, Map<String, List<Use>>> statements = new HashMap<>();
 
     UseIndex(ClassIndex classes) {
         this.classes = classes;
@@ -31,6 +35,21 @@ final class UseIndex {
         });
     }
 
+    /** Returns a method's first call of a target, or its first reference to it. */
+    Use.@Nullable Call callOf(Method caller, MethodKey target) {
+        return calls.computeIfAbsent(caller.key(), _ -> callsByTarget(caller)).get(target);
+    }
+
+    private Map<MethodKey, Use.Call> callsByTarget(Method caller) {
+        var byTarget = new HashMap<MethodKey, Use.Call>();
+        for (var use : of(caller)) {
+            if ((use instanceof Use.Lambda lambda ? lambda.call() : use) instanceof Use.Call call) {
+                byTarget.putIfAbsent(call.target(), call);
+            }
+        }
+        return byTarget;
+    }
+
     /** Returns the lambdas that a class's constructors and static initialiser put into a field. */
     List<Use.Lambda> heldBy(Use.Field field) {
         return held.computeIfAbsent(field, this::findHeld);
@@ -46,6 +65,32 @@ final class UseIndex {
                 .filter(lambda ->
                         lambda.holder() != null && lambda.holder().name().equals(field.name()))
                 .toList();
+    }
+
+    /** Returns the uses in those statements of constructors and static initialisers that assign a field, or add to it. */
+    List<Use> filling(Use.Field field) {
+        return filling.computeIfAbsent(field, this::findFilling);
+    }
+
+    private List<Use> findFilling(Use.Field field) {
+        return classes.supertypes(field.owner()).stream()
+                .filter(classes::isOwn)
+                .flatMap(owner -> initialisers(owner).stream())
+                .flatMap(method -> statementsOf(method).getOrDefault(field.name(), List.of()).stream()
+                        .filter(use -> !(use instanceof Use.Call call
+                                && call.target().name().equals("<init>")
+                                && classes.isChained(call.target(), method.key()))))
+                .toList();
+    }
+
+    private Map<String, List<Use>> statementsOf(Method initialiser) {
+        return statements.computeIfAbsent(initialiser.key(), _ -> {
+            try {
+                return UseReader.byField(initialiser);
+            } catch (IllegalArgumentException damaged) {
+                return Map.of();
+            }
+        });
     }
 
     /** Returns some methods, and the initialisers of the own classes whose fields they read. */

@@ -10,9 +10,12 @@ import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@link Use}s of one method. */
@@ -42,6 +45,35 @@ final class UseReader {
             reader.take(i);
         }
         return reader.uses;
+    }
+
+    /** Returns the uses in the statements of an initialiser, by the name of the field that each assigns or adds to. */
+    static Map<String, List<Use>> byField(Method initialiser) {
+        var reader = new UseReader(initialiser, _ -> false);
+        var byField = new HashMap<String, List<Use>>();
+        for (int i = 0; i < reader.elements.size(); i++) {
+            reader.take(i);
+            var element = reader.elements.get(i);
+            if (element instanceof FieldInstruction field && isAssignment(field)) {
+                reader.moveTo(byField, field.name().stringValue());
+            } else if (element instanceof InvokeInstruction call && endsStatement(call)) {
+                reader.moveTo(byField, reader.firstRead());
+            }
+        }
+        return byField;
+    }
+
+    private String firstRead() {
+        return uses.stream()
+                .flatMap(use ->
+                        use instanceof Use.Read read ? Stream.of(read.field().name()) : Stream.empty())
+                .findFirst()
+                .orElse("");
+    }
+
+    private void moveTo(Map<String, List<Use>> byField, String field) {
+        byField.computeIfAbsent(field, _ -> new ArrayList<>()).addAll(uses);
+        uses.clear();
     }
 
     private void take(int index) {

@@ -68,4 +68,20 @@ class CapturedChangesTest {
                 var name = "x"; step("s", _ -> name.replace("x", "y"))
                 """)).isEmpty();
     }
+
+    @Test
+    void aChangeIsFoundBehindAnInterface() throws ClassNotFoundException {
+        var warnings = Compiled.shop("""
+                interface Filler { void fill(List<String> into); }
+                static class Adding implements Filler { public void fill(List<String> into) { into.add(""); } }
+                static class Yard implements Business {
+                    final Filler filler = new Adding();
+                    final Rule fills = every("0 0 * * *", () -> {
+                        var list = new ArrayList<String>();
+                        step("s", _ -> { filler.fill(list); });
+                    });
+                }""").ineffectiveStatements();
+
+        assertThat(warnings).singleElement().asString().startsWith("KON-1133 rule Yard.fills ");
+    }
 }

@@ -78,6 +78,16 @@ class CheckThenActTest {
         });
     }
 
+    static class Desk {
+        void reserve(Item.Seen seen) {
+            book(seen);
+        }
+    }
+
+    static final class Reception extends Desk implements Business {
+        final Rule inherited = on($.Item.seen, seen -> reserve(seen));
+    }
+
     private static byte[] bytes(String name) {
         try (var in = CheckThenActTest.class.getClassLoader().getResourceAsStream(name + ".class")) {
             return in == null ? null : in.readAllBytes();
@@ -98,6 +108,14 @@ class CheckThenActTest {
                         warning -> assertThat(warning).contains("KON-1750", "Clinic.inOrderAsleep", "while it sleeps"),
                         warning -> assertThat(warning).contains("KON-1750", "Clinic.ownCode"),
                         warning -> assertThat(warning).contains("KON-1751", "Clinic.urgent"));
+    }
+
+    @Test
+    void aRaceInAnInheritedMethodIsNamed() {
+        var code = new BusinessCode(
+                Warehouse.vocabularies(), List.of(Reception.class, BuiltIn.class), CheckThenActTest::bytes);
+
+        assertThat(code.warnings()).singleElement().asString().contains("KON-1750", "Reception.inherited");
     }
 
     @Test

@@ -25,4 +25,15 @@ class UnthrownRefusalsTest {
                 .extracting(warning -> warning.split(" ", -1)[2])
                 .containsExactlyInAnyOrder("Yard.direct", "Yard.helper", "Yard.lambda");
     }
+
+    @Test
+    void aRefusalThatAnInheritedMethodDiscardsGetsAWarning() throws ClassNotFoundException {
+        var warnings = Compiled.shop("""
+                static class Base { void check() { refuse("no"); } }
+                static class Yard extends Base implements Business {
+                    final Rule inherited = every("0 0 * * *", () -> check());
+                }""").ineffectiveStatements();
+
+        assertThat(warnings).singleElement().asString().startsWith("KON-1134 rule Yard.inherited ");
+    }
 }
