@@ -79,6 +79,13 @@ class ScheduleTicksTest {
     }
 
     @Test
+    void thePayloadOfATickNamesItsRuleBeforeItsTime() {
+        assertThat(afterAGap("latest").effects(Effect.Announce.class))
+                .extracting(announced -> announced.message().data().toString())
+                .containsExactly("{\"rule\":\"Clock.latest\",\"tick\":\"2026-11-01T10:00:00Z\"}");
+    }
+
+    @Test
     void theTicksThatGiveWayToTheLatestAreReported() {
         var harness = afterAGap("latest");
         assertThat(harness.effects(Effect.TicksMissed.class))

@@ -283,7 +283,7 @@ public final class Inbox {
         // Other nodes have the same ticks at the same time: the random number keeps their traces distinct.
         var trace = TraceContext.root("tick", id, now.toString(), Double.toString(context.chance()));
         var cause = Cause.ofCaller(by).within(trace.traceparent());
-        var data = Json.of(Map.of("rule", rule, "tick", tick.toString()));
+        var data = Json.object().put("rule", rule).put("tick", tick.toString());
         return Message.of(id, Message.SCHEDULES, TICK, rule, tick, data, Ids.hash(id))
                 .causedBy(cause)
                 .acceptedAt(context.clock().stamp(now));
