@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Json;
+import kontor.kernel.personal.IgnoredPersonal;
 import kontor.sdk.spi.Code;
 
 /** The output of {@code check --edition 2}. */
@@ -36,7 +37,11 @@ record EditionChanges(BusinessCode code) {
     }
 
     private List<String> refusals() {
-        return Stream.concat(code.policies().refusalInNextEdition().stream(), warnings(Code.CLOCK_IN_POLICY).stream())
+        return Stream.of(
+                        code.policies().refusalInNextEdition().stream().toList(),
+                        warnings(Code.CLOCK_IN_POLICY),
+                        IgnoredPersonal.problems(code.model()))
+                .flatMap(List::stream)
                 .toList();
     }
 

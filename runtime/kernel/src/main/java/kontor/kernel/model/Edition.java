@@ -57,6 +57,11 @@ public enum Edition {
         return this == SECOND;
     }
 
+    /** Whether a release is refused if a generic record has a {@code @Personal} that cannot be honoured. */
+    public boolean refusesIgnoredPersonal() {
+        return this == SECOND;
+    }
+
     /** Whether a stubbed response with a status of 400 or more fails its call, as a real one does. */
     public boolean failsStubbedFetches() {
         return this == SECOND;

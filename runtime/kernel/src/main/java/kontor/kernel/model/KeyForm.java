@@ -33,7 +33,7 @@ record KeyForm(Class<?> type, List<String> constants) implements Form {
         }
     }
 
-    private boolean isReadable(String key) {
+    boolean isReadable(String key) {
         if (type.isEnum()) {
             return constants.stream()
                     .anyMatch(name ->

@@ -515,7 +515,13 @@ public final class Model {
     /** Returns the edition of what concerns a noun and no rule: that of its package, or else the oldest of the application's businesses. */
     @ApiStatus.Internal
     public Edition editionOf(NounModel noun) {
-        var own = Edition.of(noun.shape().type());
+        return editionOf(noun.shape().type());
+    }
+
+    /** Like {@link #editionOf(NounModel)}, for any record. */
+    @ApiStatus.Internal
+    public Edition editionOf(Class<?> record) {
+        var own = Edition.of(record);
         return own != Edition.FIRST
                 ? own
                 : businesses.stream()

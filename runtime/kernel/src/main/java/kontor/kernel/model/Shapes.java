@@ -48,7 +48,7 @@ public final class Shapes {
     private static final ClassValue<Shape.Struct> RECORDS = new ClassValue<>() {
         @Override
         protected Shape.Struct computeValue(Class<?> record) {
-            return struct(record, new HashSet<>());
+            return GenericRecords.resolve(struct(record, new HashSet<>()));
         }
     };
 
@@ -61,7 +61,18 @@ public final class Shapes {
 
     /** Returns the shape of a record class, or of a component's class. */
     public static Shape of(Class<?> type) {
+        var shape = unresolved(type);
+        return shape instanceof Shape.Struct record ? GenericRecords.resolve(record) : shape;
+    }
+
+    /** Returns the shape of a class, with any JSON in the place of each type variable. */
+    static Shape unresolved(Class<?> type) {
         return ofClass(type, new HashSet<>());
+    }
+
+    /** Returns the form of a type; null if its shape says it all. */
+    static @Nullable Form form(JavaType type) {
+        return new FormReader(Set.of()).of(type);
     }
 
     /** Returns the JSON of a record with its {@code @Secret} components set to null. */
@@ -119,7 +130,7 @@ public final class Shapes {
                         .toList();
     }
 
-    private static @Nullable JsonNode fallback(RecordComponent component, Shape shape) {
+    static @Nullable JsonNode fallback(RecordComponent component, Shape shape) {
         var declared = component.getAnnotation(Default.class);
         if (declared == null) {
             return null;
@@ -320,10 +331,7 @@ public final class Shapes {
                 // The record's own shape has checked the components without type variables.
                 for (var component : type.getRawClass().getRecordComponents()) {
                     if (!(component.getGenericType() instanceof Class)) {
-                        var filled = Json.MAPPER
-                                .getTypeFactory()
-                                .resolveMemberType(component.getGenericType(), type.getBindings());
-                        fields.add(field(component.getName(), filled));
+                        fields.add(field(component.getName(), GenericRecords.typeOf(component, type)));
                     }
                 }
             } else {

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kontor.kernel.model.GenericRecords;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
@@ -264,7 +265,7 @@ final class PolicyReader {
     }
 
     private Shape shape(String target, Shape.Struct record, String path) {
-        Shape shape = record;
+        var shape = GenericRecords.unresolved(record);
         for (var part : path.split("\\.", -1)) {
             var field = shape instanceof Shape.Struct struct ? struct.field(part) : null;
             if (field == null) {

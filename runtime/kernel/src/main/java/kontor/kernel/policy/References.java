@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import kontor.kernel.model.Fit;
+import kontor.kernel.model.GenericRecords;
 import kontor.kernel.model.Shape;
 import kontor.sdk.Ref;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the components of the type {@link Ref} in a record and in its JSON. */
+/** Finds the components of the type {@link Ref} in a record and in its JSON, but not in the type arguments of a generic record. */
 public final class References {
     private References() {}
 
@@ -39,7 +40,7 @@ public final class References {
 
     static List<Reference> in(Shape.Struct record, JsonNode value) {
         var found = new ArrayList<Reference>();
-        collect(record, null, value, "", found);
+        collect(GenericRecords.occurIn(record) ? GenericRecords.unresolved(record) : record, null, value, "", found);
         return found;
     }
 
@@ -82,7 +83,8 @@ public final class References {
                     if (target != null) {
                         found.put(field.name(), target);
                     }
-                    declaredBy(field.shape()).forEach((path, inner) -> found.put(field.name() + "." + path, inner));
+                    declaredBy(GenericRecords.unresolved(field).shape())
+                            .forEach((path, inner) -> found.put(field.name() + "." + path, inner));
                 }
             }
             case Shape.ListOf(var element) -> found.putAll(declaredBy(element));

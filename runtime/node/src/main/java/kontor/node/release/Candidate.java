@@ -8,6 +8,7 @@ import kontor.kernel.guard.Fence;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Model;
+import kontor.kernel.personal.IgnoredPersonal;
 import kontor.kernel.release.ChangeCheck;
 import kontor.kernel.release.DataCheck;
 import kontor.kernel.release.Inventory;
@@ -26,10 +27,11 @@ public final class Candidate {
     final List<JarCopy> jars;
     final String id;
 
-    /** Reads businesses. Refused with KON-1033 or KON-11xx. */
+    /** Reads businesses. Refused with KON-1033, KON-11xx or KON-1723. */
     public Candidate(Businesses businesses) {
         this.businesses = businesses;
         this.code = businesses.code();
+        IgnoredPersonal.refuse(code.model());
         this.jars = businesses.copies();
         var content = jars.isEmpty()
                 ? Wire.write(Manifest.of(code), Manifest.class)

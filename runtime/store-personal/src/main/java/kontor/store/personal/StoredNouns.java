@@ -41,7 +41,8 @@ public final class StoredNouns {
                 isPlain && field.unique(),
                 field.least(),
                 field.evolution(),
-                isPlain ? field.form() : null);
+                isPlain ? field.form() : null,
+                field.unresolved());
     }
 
     // The column must also hold the values from before the field was personal.
