@@ -226,9 +226,10 @@ public final class Fit {
             }
             return NullNode.getInstance();
         }
+        var given = MapKeys.renamed(field, node);
         return field.unresolved() instanceof FieldShape unresolved
-                ? generic(node, field, unresolved, pointer)
-                : present(node, field, pointer);
+                ? generic(given, field, unresolved, pointer)
+                : present(given, field, pointer);
     }
 
     // A generic record takes what its unresolved shape takes, such as an unknown member. Unless it has names or

@@ -3,7 +3,9 @@ package kontor.kernel.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.model.Shape.FieldShape;
@@ -46,7 +48,77 @@ public final class MapKeys {
                 .toList();
     }
 
-    private static Stream<KeyForm> keys(@Nullable Form form) {
+    /** Returns the current name of a constant that was a key of a field. */
+    public static String current(FieldShape field, String constant) {
+        return keys(field.form())
+                .map(key -> key.current(constant))
+                .filter(name -> !name.equals(constant))
+                .findFirst()
+                .orElse(constant);
+    }
+
+    /** Returns a text that changes whenever the renaming of a field's keys does; empty if there is none. */
+    static String signature(FieldShape field) {
+        return field.form() == null
+                ? ""
+                : keys(field.form())
+                        .filter(key -> !key.aliases().isEmpty())
+                        .map(key -> key.aliases().toString())
+                        .collect(Collectors.joining());
+    }
+
+    /** Returns a form with the keys of each map changed. The function is also told how many maps are around them. */
+    static @Nullable Form with(@Nullable Form form, int level, BiFunction<KeyForm, Integer, KeyForm> change) {
+        return switch (form) {
+            case Forms.Elements(var element) ->
+                new Forms.Elements(Objects.requireNonNull(with(element, level, change)));
+            case Forms.Members(KeyForm key, var member) ->
+                new Forms.Members(change.apply(key, level), with(member, level + 1, change));
+            case Forms.Members(var key, var member) -> new Forms.Members(key, with(member, level, change));
+            case null, default -> form;
+        };
+    }
+
+    /** Returns the value of a field with its keys in this release's names; the same object if it has no others. */
+    static JsonNode renamed(FieldShape field, JsonNode value) {
+        if (signature(field).isEmpty()) {
+            return value;
+        }
+        var renamed = renamed(field.form(), value);
+        return renamed.equals(value) ? value : renamed;
+    }
+
+    private static JsonNode renamed(@Nullable Form form, JsonNode value) {
+        if (form instanceof Forms.Elements(var element) && value.isArray()) {
+            return Json.list()
+                    .addAll(value.valueStream()
+                            .map(one -> renamed(element, one))
+                            .toList());
+        }
+        if (!(form instanceof Forms.Members(var key, var member)) || !value.isObject()) {
+            return value;
+        }
+        var map = Json.object();
+        value.forEachEntry((name, one) -> {
+            var current = key instanceof KeyForm type ? type.current(name) : name;
+            // Two names of one constant stay apart and do not fit, so that neither value is lost.
+            boolean isTaken = value.has(current) || value.has(KeyForm.lower(current)) || map.has(current);
+            map.set(isTaken ? name : current, renamed(member, one));
+        });
+        return map;
+    }
+
+    /** Returns a dotted path below a field with the keys at its beginning in this release's names. */
+    static String path(@Nullable Form form, String path) {
+        if (!(form instanceof Forms.Members(var key, var member))) {
+            return path;
+        }
+        var names = path.split("\\.", 2);
+        var first = key instanceof KeyForm type ? type.current(names[0]) : names[0];
+        return names.length == 1 ? first : first + "." + path(member, names[1]);
+    }
+
+    static Stream<KeyForm> keys(@Nullable Form form) {
         return switch (form) {
             case Forms.Elements(var element) -> keys(element);
             case Forms.Members(KeyForm key, var member) -> Stream.concat(Stream.of(key), keys(member));

@@ -158,7 +158,7 @@ public final class Shapes {
         }
     }
 
-    private static Map<String, String> aliases(Class<?> choice) {
+    static Map<String, String> aliases(Class<?> choice) {
         var aliases = new TreeMap<String, String>();
         for (var constant : choice.getFields()) {
             var was = constant.getAnnotation(Was.class);
@@ -289,7 +289,7 @@ public final class Shapes {
             if (JavaTypes.isNoKey(type)) {
                 return new Forms.Unreadable(type.getSimpleName() + " cannot be made from the text of a key");
             }
-            return type.isEnum() || JavaTypes.isJdks(type) ? new KeyForm(type) : null;
+            return type.isEnum() || JavaTypes.isJdks(type) ? KeyForm.of(type) : null;
         }
 
         private @Nullable Form bean(JavaType type) {

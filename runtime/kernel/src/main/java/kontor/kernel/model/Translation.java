@@ -69,7 +69,7 @@ public final class Translation {
                 }
             }
             var given = result.path(field.name());
-            var translated = value(field.shape(), given);
+            var translated = MapKeys.renamed(field, value(field.shape(), given));
             if (translated != given) {
                 result = copy(result).set(field.name(), translated);
             }
@@ -129,7 +129,9 @@ public final class Translation {
         if (field == null) {
             return path;
         }
-        return dot < 0 ? field.name() : field.name() + "." + path(field.shape(), path.substring(dot + 1));
+        return dot < 0
+                ? field.name()
+                : field.name() + "." + path(field.shape(), MapKeys.path(field.form(), path.substring(dot + 1)));
     }
 
     /**
@@ -138,7 +140,9 @@ public final class Translation {
      */
     public static String signature(FieldShape field) {
         var backfill = field.evolution().backfill();
-        return (backfill == null ? "" : "=" + Json.text(backfill)) + signature(field.shape());
+        return (backfill == null ? "" : "=" + Json.text(backfill))
+                + signature(field.shape())
+                + MapKeys.signature(field);
     }
 
     private static String signature(Shape shape) {

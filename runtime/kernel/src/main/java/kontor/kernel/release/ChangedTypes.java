@@ -116,7 +116,9 @@ final class ChangedTypes {
     private void compareKeys(String word, Map<String, String> types, Shape shape, Access access) {
         types.forEach((path, type) -> {
             if (DataUse.fieldAt(shape, path) instanceof FieldShape field) {
-                var before = MapKeys.constants(type);
+                var before = MapKeys.constants(type).stream()
+                        .map(one -> MapKeys.current(field, one))
+                        .toList();
                 var now = MapKeys.constants(MapKeys.type(field));
                 var known = access == Access.READ ? before : now;
                 (access == Access.READ ? now : before)

@@ -1,11 +1,13 @@
 package kontor.node.change;
 
+import static kontor.node.change.Operator.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +46,32 @@ final class MapKeysTest {
         operator.write("POST", "/db/Item", "{'id':'i','stock':{'small':3},'shelves':{'top':1}}");
         run = Operator.await(() -> operator.get("/runs?state=sleeping").at("/items/0/id"), id -> id.isTextual())
                 .asText();
+    }
+
+    @Test
+    void aRenamedConstantIsRenamedAsAKeyInRowsMessagesConditionsAndInput() {
+        assertThat(stage.deploy(SHOP.edit("SMALL", "@Was(\"SMALL\") PETITE")).data())
+                .isEmpty();
+        operator.finish(run);
+        operator.write("POST", "/db/Item", "{'id':'j','stock':{'SMALL':3},'shelves':{}}");
+
+        assertThat(operator.get("/db/Out/i").at("/state/text").asText()).isEqualTo("{PETITE=3} {PETITE=3}");
+        assertThat(operator.count("Item", "{'stock.PETITE':3}")).isEqualTo(2);
+        assertThat(operator.count("Item", "{'stock.SMALL':3}")).isEqualTo(2);
+        assertThat(operator.call("PATCH", "/db/Item/j", "{'stock':{'SMALL':1,'PETITE':2}}")
+                        .toString())
+                .contains("KON-1422");
+    }
+
+    @Test
+    void aRunThatStaysAndALaterReleaseKnowTheRenameWithoutItsAnnotation() {
+        var report = stage.deploy(WITH_A_STEP.edit("SMALL", "@Was(\"SMALL\") PETITE"));
+        operator.finish(run);
+        stage.deploy(WITH_A_STEP.edit("SMALL", "PETITE"));
+
+        assertThat(report.risks()).isEmpty();
+        assertThat(operator.get("/db/Out/i").at("/state/text").asText()).isEqualTo("{SMALL=3} {SMALL=3}");
+        assertThat(operator.get("/db/Item/i").at("/state/stock")).isEqualTo(json("{'PETITE':3}"));
     }
 
     @ParameterizedTest
