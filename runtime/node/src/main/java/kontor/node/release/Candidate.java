@@ -29,9 +29,14 @@ public final class Candidate {
 
     /** Reads businesses. Refused with KON-1033, KON-11xx or KON-1723. */
     public Candidate(Businesses businesses) {
-        this.businesses = businesses;
-        this.code = businesses.code();
+        this(businesses, businesses.code());
         IgnoredPersonal.refuse(code.model());
+    }
+
+    /** Takes businesses that are deployed already. */
+    Candidate(Businesses businesses, BusinessCode code) {
+        this.businesses = businesses;
+        this.code = code;
         this.jars = businesses.copies();
         var content = jars.isEmpty()
                 ? Wire.write(Manifest.of(code), Manifest.class)

@@ -27,7 +27,7 @@ public final class DeployedModel {
         var businesses = newest.map(
                         release -> Businesses.loadCopies(new ReleaseLoader(releases, scratch).jars(release.id())))
                 .orElseGet(otherwise);
-        var candidate = new Candidate(businesses);
+        var candidate = new Candidate(businesses, businesses.code());
         return releases.model(candidate.id, candidate.code, catalog);
     }
 
