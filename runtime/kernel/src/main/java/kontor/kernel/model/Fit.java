@@ -226,15 +226,14 @@ public final class Fit {
             }
             return NullNode.getInstance();
         }
-        var given = MapKeys.renamed(field, node);
+        var given = KeyRenaming.apply(field.form(), node);
         return field.unresolved() instanceof FieldShape unresolved
                 ? generic(given, field, unresolved, pointer)
                 : present(given, field, pointer);
     }
 
     // A generic record takes what its unresolved shape takes, such as an unknown member. Unless it has names or
-    // defaults to
-    // apply, it also stays as it was given, because the hash of a stored message depends on that.
+    // defaults to apply, it also stays as it was given, because the hash of a stored message depends on that.
     private JsonNode generic(JsonNode node, FieldShape field, FieldShape unresolved, String pointer) {
         var loose = new Fit(partial, open, checksForms);
         var given = loose.present(node, unresolved, pointer);

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -29,9 +30,9 @@ record KeyForm(Class<?> type, List<String> constants, Map<String, String> aliase
     }
 
     /** Returns the form of a type's keys, with the names in the {@code @Was} of its constants. */
-    static KeyForm of(Class<?> type) {
+    static KeyForm of(Class<?> type, Function<Class<?>, Map<String, String>> aliases) {
         var form = new KeyForm(type);
-        return type.isEnum() ? form.knowing(new Shape.Choice(form.asValues().names(), Shapes.aliases(type))) : form;
+        return type.isEnum() ? form.knowing(new Shape.Choice(form.asValues().names(), aliases.apply(type))) : form;
     }
 
     /** Returns the shape that the constants have as values, which are in lower case. */

@@ -57,16 +57,6 @@ public final class MapKeys {
                 .orElse(constant);
     }
 
-    /** Returns a text that changes whenever the renaming of a field's keys does; empty if there is none. */
-    static String signature(FieldShape field) {
-        return field.form() == null
-                ? ""
-                : keys(field.form())
-                        .filter(key -> !key.aliases().isEmpty())
-                        .map(key -> key.aliases().toString())
-                        .collect(Collectors.joining());
-    }
-
     /** Returns a form with the keys of each map changed. The function is also told how many maps are around them. */
     static @Nullable Form with(@Nullable Form form, int level, BiFunction<KeyForm, Integer, KeyForm> change) {
         return switch (form) {
@@ -77,45 +67,6 @@ public final class MapKeys {
             case Forms.Members(var key, var member) -> new Forms.Members(key, with(member, level, change));
             case null, default -> form;
         };
-    }
-
-    /** Returns the value of a field with its keys in this release's names; the same object if it has no others. */
-    static JsonNode renamed(FieldShape field, JsonNode value) {
-        if (signature(field).isEmpty()) {
-            return value;
-        }
-        var renamed = renamed(field.form(), value);
-        return renamed.equals(value) ? value : renamed;
-    }
-
-    private static JsonNode renamed(@Nullable Form form, JsonNode value) {
-        if (form instanceof Forms.Elements(var element) && value.isArray()) {
-            return Json.list()
-                    .addAll(value.valueStream()
-                            .map(one -> renamed(element, one))
-                            .toList());
-        }
-        if (!(form instanceof Forms.Members(var key, var member)) || !value.isObject()) {
-            return value;
-        }
-        var map = Json.object();
-        value.forEachEntry((name, one) -> {
-            var current = key instanceof KeyForm type ? type.current(name) : name;
-            // Two names of one constant stay apart and do not fit, so that neither value is lost.
-            boolean isTaken = value.has(current) || value.has(KeyForm.lower(current)) || map.has(current);
-            map.set(isTaken ? name : current, renamed(member, one));
-        });
-        return map;
-    }
-
-    /** Returns a dotted path below a field with the keys at its beginning in this release's names. */
-    static String path(@Nullable Form form, String path) {
-        if (!(form instanceof Forms.Members(var key, var member))) {
-            return path;
-        }
-        var names = path.split("\\.", 2);
-        var first = key instanceof KeyForm type ? type.current(names[0]) : names[0];
-        return names.length == 1 ? first : first + "." + path(member, names[1]);
     }
 
     static Stream<KeyForm> keys(@Nullable Form form) {

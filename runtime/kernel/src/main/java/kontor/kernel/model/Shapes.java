@@ -48,7 +48,7 @@ public final class Shapes {
     private static final ClassValue<Shape.Struct> RECORDS = new ClassValue<>() {
         @Override
         protected Shape.Struct computeValue(Class<?> record) {
-            return GenericRecords.resolve(struct(record, new HashSet<>()));
+            return TypeArguments.resolve(struct(record, new HashSet<>()), new Plain());
         }
     };
 
@@ -61,18 +61,25 @@ public final class Shapes {
 
     /** Returns the shape of a record class, or of a component's class. */
     public static Shape of(Class<?> type) {
-        var shape = unresolved(type);
-        return shape instanceof Shape.Struct record ? GenericRecords.resolve(record) : shape;
+        var shape = ofClass(type, new HashSet<>());
+        return shape instanceof Shape.Struct record ? TypeArguments.resolve(record, new Plain()) : shape;
     }
 
-    /** Returns the shape of a class, with any JSON in the place of each type variable. */
-    static Shape unresolved(Class<?> type) {
-        return ofClass(type, new HashSet<>());
-    }
+    private static final class Plain implements TypeArguments.PlainShapes {
+        @Override
+        public Shape of(Class<?> type) {
+            return ofClass(type, new HashSet<>());
+        }
 
-    /** Returns the form of a type; null if its shape says it all. */
-    static @Nullable Form form(JavaType type) {
-        return new FormReader(Set.of()).of(type);
+        @Override
+        public @Nullable Form form(JavaType type) {
+            return new FormReader(Set.of()).of(type);
+        }
+
+        @Override
+        public @Nullable JsonNode fallback(RecordComponent component, Shape shape) {
+            return Shapes.fallback(component, shape);
+        }
     }
 
     /** Returns the JSON of a record with its {@code @Secret} components set to null. */
@@ -130,7 +137,7 @@ public final class Shapes {
                         .toList();
     }
 
-    static @Nullable JsonNode fallback(RecordComponent component, Shape shape) {
+    private static @Nullable JsonNode fallback(RecordComponent component, Shape shape) {
         var declared = component.getAnnotation(Default.class);
         if (declared == null) {
             return null;
@@ -158,7 +165,7 @@ public final class Shapes {
         }
     }
 
-    static Map<String, String> aliases(Class<?> choice) {
+    private static Map<String, String> aliases(Class<?> choice) {
         var aliases = new TreeMap<String, String>();
         for (var constant : choice.getFields()) {
             var was = constant.getAnnotation(Was.class);
@@ -289,7 +296,7 @@ public final class Shapes {
             if (JavaTypes.isNoKey(type)) {
                 return new Forms.Unreadable(type.getSimpleName() + " cannot be made from the text of a key");
             }
-            return type.isEnum() || JavaTypes.isJdks(type) ? KeyForm.of(type) : null;
+            return type.isEnum() || JavaTypes.isJdks(type) ? KeyForm.of(type, Shapes::aliases) : null;
         }
 
         private @Nullable Form bean(JavaType type) {

@@ -69,7 +69,7 @@ public final class Translation {
                 }
             }
             var given = result.path(field.name());
-            var translated = MapKeys.renamed(field, value(field.shape(), given));
+            var translated = KeyRenaming.apply(field.form(), value(field.shape(), given));
             if (translated != given) {
                 result = copy(result).set(field.name(), translated);
             }
@@ -131,7 +131,8 @@ public final class Translation {
         }
         return dot < 0
                 ? field.name()
-                : field.name() + "." + path(field.shape(), MapKeys.path(field.form(), path.substring(dot + 1)));
+                : field.name() + "."
+                        + path(field.shape(), KeyRenaming.applyToPath(field.form(), path.substring(dot + 1)));
     }
 
     /**
@@ -142,7 +143,7 @@ public final class Translation {
         var backfill = field.evolution().backfill();
         return (backfill == null ? "" : "=" + Json.text(backfill))
                 + signature(field.shape())
-                + MapKeys.signature(field);
+                + KeyRenaming.signatureOf(field.form());
     }
 
     private static String signature(Shape shape) {

@@ -52,10 +52,10 @@ public record OperationRecord(
         return new OperationRecord(operation, by, at, undo, confirmed, false);
     }
 
-    /** Returns a copy as the answer to the question with which a run has stopped, if it has one. */
-    OperationRecord answering(RunRecord run) {
-        boolean isChoice = effects == Effects.KEEP || effects == Effects.REPEAT;
-        return new OperationRecord(operation, by, at, undo, effects, isChoice && RetryQuestions.isAboutOneStep(run));
+    /** Returns a copy whose choice holds only for the step that its run has asked about. */
+    OperationRecord aboutOneStep() {
+        return new OperationRecord(
+                operation, by, at, undo, effects, effects == Effects.KEEP || effects == Effects.REPEAT);
     }
 
     /** Returns the operation that the caller asked for. */

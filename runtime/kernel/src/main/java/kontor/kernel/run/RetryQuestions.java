@@ -26,10 +26,11 @@ public final class RetryQuestions {
                 : "";
     }
 
-    /** Whether a run has stopped with a question about one step, and not about all effects in doubt. */
-    static boolean isAboutOneStep(RunRecord run) {
+    /** Returns a run with an operation, which answers its question if it has one. That is about one step, or about all effects in doubt. */
+    public static RunRecord answered(RunRecord run, OperationRecord operation) {
         var question = of(run);
-        return !question.isEmpty() && !question.endsWith(Effects.ADVICE);
+        return run.operated(
+                question.isEmpty() || question.endsWith(Effects.ADVICE) ? operation : operation.aboutOneStep());
     }
 
     /** Returns what the run's last operation has said about effects; null if it has said nothing. */

@@ -263,7 +263,7 @@ public record RunRecord(
     /** Returns a copy with one more manual operation. */
     public RunRecord operated(OperationRecord operation) {
         var more = new ArrayList<>(operations);
-        more.add(operation.answering(this));
+        more.add(operation);
         return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, more, release, queued);
     }
 

@@ -115,7 +115,8 @@ class RetriedBatchTest {
 
     private static RunRecord retry(String member, Site site, @Nullable Effects effects) {
         var node = site.node();
-        node.operate(runOf(member, site).id(), new OperationRecord(Operation.RETRY, null, node.now(), null, effects));
+        node.operate(
+                runOf(member, site).id(), new OperationRecord(Operation.RETRY, null, node.now()).confirming(effects));
         node.advance(Duration.ofHours(1));
         return runOf(member, site);
     }

@@ -128,7 +128,7 @@ public final class Operations {
         var applies = !runs.isLoaded(run.id()) && RunLifecycle.allows(run, List.of(), operation.operation());
         if (applies) {
             carryOut(
-                    new ActiveRun(run.operated(operation), read.message(), read.steps()),
+                    new ActiveRun(RetryQuestions.answered(run, operation), read.message(), read.steps()),
                     null,
                     operation,
                     new Moment(now, operation.at()),
@@ -166,7 +166,7 @@ public final class Operations {
         // A confirmation is for the run that executes the batch now. This one may take over after a further
         // compensation.
         var recorded = isRelayed ? operation.confirming(null) : operation;
-        var active = new ActiveRun(run.operated(recorded), read.message(), read.steps());
+        var active = new ActiveRun(RetryQuestions.answered(run, recorded), read.message(), read.steps());
         if (isRelayed) {
             out.effect(Effect.Operated.done(waiter, batches.relay(active, operation, now, out)));
             return !run.endedWithItsPerson();
