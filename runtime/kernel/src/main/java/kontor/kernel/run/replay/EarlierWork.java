@@ -75,11 +75,10 @@ public final class EarlierWork {
         String hash = "";
         int lineup;
 
-        Earlier(String run, StepRecord step, int position) {
+        Earlier(String run, StepRecord step) {
             this.run = run;
             this.index = step.index();
             this.step = step;
-            this.position = position;
         }
 
         boolean mayHaveOutcomeOf(StepRecord later) {
@@ -248,12 +247,10 @@ public final class EarlierWork {
                         .findFirst())
                 .orElse(null);
         if (earlier == null) {
-            earlier = new Earlier(run, step, ++count);
+            earlier = new Earlier(run, step);
             same.add(earlier);
-        } else if (earlier.step.outcome() == null) {
-            // The call that has failed may have been that of another message.
-            earlier.position = ++count;
         }
+        earlier.position = ++count;
         earlier.step = step;
         earlier.lineup = lineup;
         earlier.hash = hash;
@@ -296,13 +293,15 @@ public final class EarlierWork {
         position().reach(step);
     }
 
+    // What a line-up has not taken over may still lie ahead of it, so that comes after its own steps.
     private BatchPosition position() {
         if (position == null) {
             position = new BatchPosition(
                     mentions,
                     byAction.values().stream()
                             .flatMap(List::stream)
-                            .sorted(Comparator.comparingInt(one -> one.position))
+                            .sorted(Comparator.<Earlier>comparingInt(one -> -one.lineup)
+                                    .thenComparingInt(one -> one.position))
                             .map(one -> one.step)
                             .toList());
         }

@@ -31,11 +31,10 @@ final class RetriedSaga {
             " is a request that Kontor carries out only once for its ids, so its repetition may"
                     + " have no effect. Cancel the run with --undo and send a new request, or retry with --effects repeat (HTTP: ?effects=repeat)";
 
-    private static final String ERASED = " may not have been reversed, its record was erased with a person";
-
-    private static final String ERASED_ADVICE =
-            " Kontor cannot tell whether that would repeat it. Retry with --effects repeat (HTTP: ?effects=repeat) to make"
-                    + " the write, or do what is left manually and cancel each run of the batch";
+    private static final String ERASED =
+            " may not have been reversed, and its record was erased with a person, so Kontor cannot tell whether the retry"
+                    + " would repeat it. Retry with --effects repeat (HTTP: ?effects=repeat) to make all such writes again,"
+                    + " or do what is left manually and cancel each run of the batch";
 
     private static final String KEEP_OR_REPEAT =
             "If both serve the same purpose, retry " + RetryQuestions.KEEP + ": the new step is then not carried out,"
@@ -323,7 +322,7 @@ final class RetriedSaga {
         }
         // It may be the write of the message that has left the batch, so it cannot stand for this one.
         if (Footprint.isErasedWrite(effect.step(), code)) {
-            return ask(effect, ERASED + place + "in its place." + ERASED_ADVICE);
+            return answer == Effects.REPEAT && asked.endsWith(ERASED) ? new Decision.CarryOut() : ask(effect, ERASED);
         }
         if (chosen == Effects.KEEP && obstacle == null) {
             return new Decision.Keep(effect.step());
