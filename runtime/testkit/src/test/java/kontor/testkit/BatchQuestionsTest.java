@@ -145,6 +145,20 @@ class BatchQuestionsTest {
         });
     }
 
+    @Test
+    void creditsOfOtherAmountsThanThatOfTheLostMessageNeedNoQuestion() {
+        withCrashAtEveryStep(Bank.class, stage -> {
+            stage.send("x", $.Tally.hit, new Hit("x", "ann", 100));
+            stage.send("y", $.Tally.hit, new Hit("y", "ann", 20));
+            stage.send("z", $.Tally.hit, new Hit("z", "ann", 3));
+            stage.operate("y", Operation.CANCEL);
+            stage.after(minutes(10));
+
+            assertThat(stage.states("x", "z")).containsOnly(COMPLETED);
+            assertThat(balance(stage)).isEqualTo(123);
+        });
+    }
+
     private static List<String> serveLabels(FlowStage stage) {
         var keys = new ArrayList<String>();
         var requests = new ArrayList<List<String>>();

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.BatchSteps;
+import kontor.kernel.run.RetryQuestions;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
@@ -68,6 +70,8 @@ class FlowSimulationTest {
     private static final Duration PERIOD = Duration.ofMinutes(10);
     /** A start and its call wait for writes, which may be 50 seconds late, several times over. */
     private static final Duration LATENESS = Duration.ofMinutes(3);
+
+    private static final Pattern KEPT_STEP = Pattern.compile("Step (\\d+) of run (\\w+)");
 
     private static final Model MODEL = RehearsalModel.model(List.of(Gated.class));
     private static final List<Event<Hit>> VERBS = List.of(
@@ -151,6 +155,8 @@ class FlowSimulationTest {
         private final Map<StepKey, Long> unrecorded = new HashMap<>();
         /** Those of them that an operator has allowed to repeat, with a retry after KON-5302. */
         private final List<Long> mayRepeat = new ArrayList<>();
+
+        private final Set<String> questions = new HashSet<>();
 
         private boolean paused;
         private Instant pausedAt = Instant.MIN;
@@ -303,6 +309,18 @@ class FlowSimulationTest {
 
         private void moved(RunRecord run) {
             runs.put(run.id(), run);
+            // The operator retries without reading, and so never keeps a step that the run has asked about.
+            if (RetryQuestions.offersKeep(run) && questions.add(RetryQuestions.of(run))) {
+                var kept = KEPT_STEP
+                        .matcher(RetryQuestions.of(run))
+                        .results()
+                        .findFirst()
+                        .orElseThrow();
+                join(store.run(kept.group(2))).orElseThrow().steps().stream()
+                        .filter(step -> step.index() == Integer.parseInt(kept.group(1)))
+                        .forEach(step ->
+                                mayRepeat.add(step.request().at("/0/value").asLong(-1)));
+            }
             if (run.state() != RunState.RUNNING) {
                 executing.remove(run.id());
                 underWay.remove(run.id());

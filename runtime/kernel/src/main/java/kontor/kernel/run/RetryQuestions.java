@@ -26,6 +26,10 @@ public final class RetryQuestions {
                 : "";
     }
 
+    public static boolean offersKeep(RunRecord run) {
+        return of(run).contains(KEEP);
+    }
+
     /** Returns a run with an operation, which answers its question if it has one. That is about one step, or about all effects in doubt. */
     public static RunRecord answered(RunRecord run, OperationRecord operation) {
         var question = of(run);

@@ -94,7 +94,7 @@ record RetryEffects(
         }
         // The other runs of a batch show only the code of the question. The run that executes it asks.
         var question = BatchSteps.hasOnlyJoined(found.steps()) ? "" : RetryQuestions.of(run);
-        if (confirmed == Effects.KEEP && !question.isEmpty() && !question.contains(RetryQuestions.KEEP)) {
+        if (confirmed == Effects.KEEP && !question.isEmpty() && !RetryQuestions.offersKeep(run)) {
             throw refusal("no earlier result can be kept here: " + question);
         }
         if (confirmed == null

@@ -70,12 +70,20 @@ final class BatchPosition {
         if (mentions.in(first).hasPresent()) {
             return true;
         }
+        if (hasNewEffect || !isAhead(first)) {
+            return false;
+        }
+        // The number is no constant of the rule if it varies from step to step.
+        if (mentions.hasNumberOfPresent(first)
+                && steps.stream().anyMatch(other -> Mentions.differInNumbers(first, other))) {
+            return true;
+        }
         // If the body has been at a later step for a remaining message, it has taken this one before that.
         int limit = passed + 1;
         while (limit < steps.size() && !mentions.in(steps.get(limit)).hasPresent()) {
             limit++;
         }
-        if (hasNewEffect || limit == steps.size() || !isAhead(first) || placeOf(first) > limit) {
+        if (limit == steps.size() || placeOf(first) > limit) {
             return false;
         }
         int end = limit;

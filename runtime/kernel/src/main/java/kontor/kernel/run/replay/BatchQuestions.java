@@ -5,19 +5,19 @@ import kontor.kernel.run.StepKind;
 
 /** The texts with which a batch that has lost a message stops for an operator. */
 final class BatchQuestions {
-    private static final String CONSENT = " carries out this step and all later ones in doubt, even if they were done";
-
     private BatchQuestions() {}
 
     static String unsure(StepKind kind, String target) {
         return mayHaveDone(kind, target)
                 + " Look at its steps, and at those of a cancelled run that has executed it, unless retention has deleted that. A retry"
-                + CONSENT;
+                + " carries out this step and all later ones in doubt, even if they were done";
     }
 
-    static String doubtful(StepKind kind, String target, String doubt) {
-        return mayHaveDone(kind, target) + " " + doubt + " To skip the new step and give it that result, retry "
-                + RetryQuestions.KEEP + ". Any other retry" + CONSENT;
+    // The index keeps an answer from counting in a later line-up.
+    static String doubtful(int step, StepKind kind, String target, String doubt) {
+        return mayHaveDone(kind, target) + " " + doubt + " To skip the new step " + step
+                + " and give it that result, retry " + RetryQuestions.KEEP
+                + ". A retry without that option carries out the new step";
     }
 
     static String longerAnswer(int step) {

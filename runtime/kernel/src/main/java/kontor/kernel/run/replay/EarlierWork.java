@@ -52,7 +52,7 @@ public final class EarlierWork {
          */
         record Again(String run, int index, StepRecord step, int entries) implements Verdict {}
 
-        /** It may have been done as this step, which an operator can {@linkplain #keep keep}. The doubt names it, and says why. */
+        /** It may have been done as this step, which an operator can keep. The doubt names it, and says why. */
         record Doubtful(StepRecord step, String doubt) implements Verdict {}
 
         /** It may have been done. */
@@ -286,13 +286,6 @@ public final class EarlierWork {
                 || (verdict instanceof Verdict.Again again && again.step().outcome() == null);
     }
 
-    /** Takes a doubtful step for the body's current one. */
-    void keep(Verdict.Doubtful doubtful) {
-        var step = doubtful.step();
-        Objects.requireNonNull(byAction.get(action(step.kind(), step.target()))).removeIf(one -> one.step.equals(step));
-        position().reach(step);
-    }
-
     // What a line-up has not taken over may still lie ahead of it, so that comes after its own steps.
     private BatchPosition position() {
         if (position == null) {
@@ -385,8 +378,7 @@ public final class EarlierWork {
         if (found == null) {
             return new Verdict.New();
         }
-        same.remove(found);
-        position().reach(found.step);
+        pass(same, found);
         return found.hasAnswer() || wasRefused(found.step) ? new Verdict.Done(found.step) : new Verdict.New();
     }
 
@@ -395,15 +387,19 @@ public final class EarlierWork {
         if (!first.hadEffect() || isOwn(identical)) {
             return effect(same, first, null);
         }
-        return first.hasAnswer() && !Branches.begin(first.step)
-                ? new Verdict.Doubtful(
-                        first.step,
-                        first.describe()
-                                + (identical.size() > 1
-                                        ? " is the first of " + identical.size() + " that have"
-                                        : " has")
-                                + " the same request, but may belong to a message that has left the batch.")
-                : new Verdict.Unsure();
+        if (!first.hasAnswer() || Branches.begin(first.step)) {
+            return new Verdict.Unsure();
+        }
+        pass(same, first);
+        var others = identical.size() > 1 ? " is the first of " + identical.size() + " that have" : " has";
+        return new Verdict.Doubtful(
+                first.step,
+                first.describe() + others + " the same request, but may belong to a message that has left the batch.");
+    }
+
+    private void pass(List<Earlier> same, Earlier found) {
+        same.remove(found);
+        position().reach(found.step);
     }
 
     /** Takes an earlier step. {@code shorter} is what the new step names, or null if its request is the same. */
@@ -411,12 +407,11 @@ public final class EarlierWork {
         boolean exact = shorter == null;
         var isCall = StepKind.CALL.is(found.step);
         var mayQuote = !exact && distrustsAnswers && (isCall || StepKind.ASK.is(found.step));
+        pass(same, found);
         if (!exact && !mayQuote && found.hasAnswer() && ListAnswers.hasList(found.step)) {
             return new Verdict.Doubtful(
                     found.step, found.describe() + " was made for the longer list. " + RetryQuestions.BY_POSITION);
         }
-        same.remove(found);
-        position().reach(found.step);
         if (wasRefused(found.step)) {
             return refused(found, exact);
         }

@@ -163,6 +163,28 @@ public final class Mentions {
                 && lost.stream().anyMatch(word -> departedWords.contains(word) && !presentWords.contains(word));
     }
 
+    /** Whether a step has a number that only remaining messages have, and none of a lost message. */
+    boolean hasNumberOfPresent(StepRecord step) {
+        var numbers = words(step).filter(word -> !hasLetter(word)).toList();
+        return numbers.stream().anyMatch(this::isOnlyPresent)
+                && numbers.stream().noneMatch(departedWords::contains);
+    }
+
+    /** Whether two steps differ in nothing but numbers. */
+    static boolean differInNumbers(StepRecord one, StepRecord other) {
+        return one.kind().equals(other.kind())
+                && one.target().equals(other.target())
+                && !one.hash().equals(other.hash())
+                && words(one)
+                        .filter(Mentions::hasLetter)
+                        .toList()
+                        .equals(words(other).filter(Mentions::hasLetter).toList());
+    }
+
+    private static Stream<String> words(StepRecord step) {
+        return flat(texts(step.target(), StepArguments.without(step))).stream();
+    }
+
     private boolean isOnlyPresent(String word) {
         return presentWords.contains(word) && !departedWords.contains(word);
     }

@@ -328,9 +328,6 @@ public final class RunJournal {
     private @Nullable StepRecord withEarlier(EarlierWork work, @Nullable StepRecord before) {
         var verdict = work.take(kind, target, request, hash, chance % CHANCES != 0);
         repeatedCall = verdict instanceof Verdict.Again again ? again : null;
-        if (verdict instanceof Verdict.Doubtful doubtful) {
-            return withDoubtful(work, doubtful, before);
-        }
         if (before != null) {
             return before;
         }
@@ -338,30 +335,21 @@ public final class RunJournal {
             case Verdict.Done(var done) -> addCopy(done, request);
             case Verdict.Again again -> again.step().reopened(index, hash, request);
             case Verdict.New _ when !(lineup.cutOff() && kind.writesBeforeItsRecord()) -> null;
-            case Verdict.New _, Verdict.Unsure _, Verdict.Doubtful _ -> {
+            case Verdict.Doubtful doubtful -> withDoubtful(doubtful);
+            case Verdict.New _, Verdict.Unsure _ -> {
                 requireConsent(BatchQuestions.unsure(kind, target));
                 yield null;
             }
         };
     }
 
-    private @Nullable StepRecord withDoubtful(
-            EarlierWork work, Verdict.Doubtful doubtful, @Nullable StepRecord before) {
-        var original = doubtful.step();
-        if (before != null) {
-            if (before.startedAt().equals(original.startedAt())
-                    && Objects.equals(before.outcome(), original.outcome())) {
-                work.keep(doubtful);
-            }
-            return before;
+    // Each such step has its own question, so that no earlier answer repeats a step that could be kept.
+    private @Nullable StepRecord withDoubtful(Verdict.Doubtful doubtful) {
+        var question = BatchQuestions.doubtful(index, kind, target, doubtful.doubt());
+        if (!RetryQuestions.of(run).equals(question)) {
+            finish(new End.Stopped(Code.BATCH_MAY_REPEAT, question));
         }
-        var question = BatchQuestions.doubtful(kind, target, doubtful.doubt());
-        if (RetryQuestions.answer(run) == Effects.KEEP && RetryQuestions.of(run).equals(question)) {
-            work.keep(doubtful);
-            return addCopy(original, request);
-        }
-        requireConsent(question);
-        return null;
+        return RetryQuestions.answer(run) == Effects.KEEP ? addCopy(doubtful.step(), request) : null;
     }
 
     /** Stops before the body reads the answer to a call that was made again with its key, if that may be the answer to the longer list. */

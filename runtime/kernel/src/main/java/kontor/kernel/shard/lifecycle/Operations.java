@@ -239,7 +239,7 @@ public final class Operations {
         batches.tell(run.in(RunState.WAITING), active.steps(), now.clock(), out);
         var changed = new ArrayList<>(Doubts.waive(active.steps()));
         changed.addAll(Rereading.forget(active.steps(), now.date()));
-        if (RetryQuestions.answer(run) != Effects.KEEP) {
+        if (RetryQuestions.answer(run) != Effects.KEEP && !RetryQuestions.offersKeep(run)) {
             changed.addAll(BatchSteps.allowRepeats(run, active.steps()));
         }
         if (!changed.isEmpty()) {
