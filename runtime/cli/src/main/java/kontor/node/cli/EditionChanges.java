@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Json;
-import kontor.kernel.personal.IgnoredPersonal;
+import kontor.kernel.personal.IgnoredAnnotations;
 import kontor.sdk.spi.Code;
 
 /** The output of {@code check --edition 2}. */
@@ -40,7 +40,7 @@ record EditionChanges(BusinessCode code) {
         return Stream.of(
                         code.policies().refusalInNextEdition().stream().toList(),
                         warnings(Code.CLOCK_IN_POLICY),
-                        IgnoredPersonal.problems(code.model()))
+                        IgnoredAnnotations.problems(code.model()))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -233,8 +233,7 @@ public final class HttpWrite {
             case ADD -> field.shape() instanceof Shape.Whole ? new Shape.Decimal() : field.shape();
             case SET, CLEAR -> field.shape();
         };
-        var operand = FieldShape.plain(field.name(), shape, field.required())
-                .resolving(field.unresolved() instanceof FieldShape unresolved ? operand(unresolved, kind) : null);
+        var operand = FieldShape.plain(field.name(), shape, field.required());
         // The entity checks the result of the other changes.
         return kind == Change.Kind.SET ? operand.with(field.form()) : operand;
     }

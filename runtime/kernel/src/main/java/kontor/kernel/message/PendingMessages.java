@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Erased;
-import kontor.kernel.model.GenericRecords;
 import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Misfits.Misfit;
 import kontor.kernel.model.Model;
@@ -84,7 +83,7 @@ public final class PendingMessages {
                             path, misfit.kind(), "has no value: give it a @Default; if it was renamed, say @Was"));
                 case GONE ->
                     found.add(
-                            mayBeRenamed(verb.shape(), data, path) && !GenericRecords.isInArgument(verb.shape(), path)
+                            mayBeRenamed(verb.shape(), data, path)
                                     ? new Misfit(
                                             path,
                                             Misfits.Kind.MISSING,

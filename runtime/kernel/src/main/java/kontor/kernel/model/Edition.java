@@ -57,8 +57,8 @@ public enum Edition {
         return this == SECOND;
     }
 
-    /** Whether a release is refused if a generic record has a {@code @Personal} that cannot be honoured. */
-    public boolean refusesIgnoredPersonal() {
+    /** Whether a release is refused if the type argument of a generic record has an annotation that has no effect there. */
+    public boolean refusesIgnoredAnnotations() {
         return this == SECOND;
     }
 

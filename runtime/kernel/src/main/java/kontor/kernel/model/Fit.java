@@ -226,30 +226,6 @@ public final class Fit {
             }
             return NullNode.getInstance();
         }
-        var given = KeyRenaming.apply(field.form(), node);
-        return field.unresolved() instanceof FieldShape unresolved
-                ? generic(given, field, unresolved, pointer)
-                : present(given, field, pointer);
-    }
-
-    // A generic record takes what its unresolved shape takes, such as an unknown member. Unless it has names or
-    // defaults to apply, it also stays as it was given, because the hash of a stored message depends on that.
-    private JsonNode generic(JsonNode node, FieldShape field, FieldShape unresolved, String pointer) {
-        var loose = new Fit(partial, open, checksForms);
-        var given = loose.present(node, unresolved, pointer);
-        if (loose.problems.isEmpty() && !Translation.affects(FieldShape.plain("", field.shape(), false))) {
-            return given;
-        }
-        var strict = new Fit(false, open, checksForms);
-        var value = strict.present(node, field, pointer);
-        if (loose.problems.isEmpty() && !strict.problems.isEmpty()) {
-            return given;
-        }
-        strict.problems.forEach(found -> problem(found.pointer(), found.detail()));
-        return value;
-    }
-
-    private JsonNode present(JsonNode node, FieldShape field, String pointer) {
         int before = problems.size();
         var value = check(node, field.shape(), pointer);
         if ((checksForms || field.form() instanceof DecimalsForm)

@@ -10,22 +10,7 @@ final class Forms {
     private Forms() {}
 
     /** A list whose elements have a form. */
-    record Elements(Form element) implements Form, KeyRenaming {
-        @Override
-        public String signature() {
-            return KeyRenaming.signatureOf(element);
-        }
-
-        @Override
-        public JsonNode renamed(JsonNode value) {
-            return value.isArray()
-                    ? Json.list()
-                            .addAll(value.valueStream()
-                                    .map(one -> KeyRenaming.apply(element, one))
-                                    .toList())
-                    : value;
-        }
-
+    record Elements(Form element) implements Form {
         @Override
         public void check(JsonNode value, String pointer, Consumer<Problem> problems) {
             for (int i = 0; i < value.size(); i++) {
@@ -42,40 +27,7 @@ final class Forms {
     }
 
     /** A map whose keys or values have a form. A key is checked as a text. */
-    record Members(@Nullable Form key, @Nullable Form member) implements Form, KeyRenaming {
-        @Override
-        public String signature() {
-            return (key instanceof KeyForm type && !type.aliases().isEmpty()
-                            ? type.aliases().toString()
-                            : "")
-                    + KeyRenaming.signatureOf(member);
-        }
-
-        @Override
-        public JsonNode renamed(JsonNode value) {
-            if (!value.isObject()) {
-                return value;
-            }
-            var map = Json.object();
-            value.forEachEntry((name, one) -> {
-                var current = current(name);
-                // Two names of one constant stay apart and do not fit, so that neither value is lost.
-                boolean isTaken = value.has(current) || value.has(KeyForm.lower(current)) || map.has(current);
-                map.set(isTaken ? name : current, KeyRenaming.apply(member, one));
-            });
-            return map;
-        }
-
-        @Override
-        public String renamedPath(String path) {
-            var names = path.split("\\.", 2);
-            return current(names[0]) + (names.length == 1 ? "" : "." + KeyRenaming.applyToPath(member, names[1]));
-        }
-
-        private String current(String name) {
-            return key instanceof KeyForm type ? type.current(name) : name;
-        }
-
+    record Members(@Nullable Form key, @Nullable Form member) implements Form {
         @Override
         public void check(JsonNode value, String pointer, Consumer<Problem> problems) {
             for (var one : value.properties()) {

@@ -52,15 +52,7 @@ public final class InventedValues {
                 .filter(component -> component.isRead() && !component.field().secret())
                 .flatMap(component -> recordsAt(shape, data, component.path())
                         .flatMap(record -> Stream.ofNullable(kindOf(component, record)))
-                        .filter(kind -> !mayBeAsGiven(shape, component, kind))
                         .map(kind -> new Finding(component, kind)));
-    }
-
-    // The value of a type argument is stored as it was given: without its optional members, or with the nulls of a
-    // rule.
-    private static boolean mayBeAsGiven(Shape shape, DataUse.Component component, Kind kind) {
-        return (kind == Kind.NULL || (kind == Kind.ABSENT && !component.field().required()))
-                && GenericRecords.isInArgument(shape, component.path());
     }
 
     private static Stream<JsonNode> recordsAt(Shape shape, JsonNode data, String path) {

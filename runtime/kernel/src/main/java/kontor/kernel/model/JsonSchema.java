@@ -11,7 +11,7 @@ import kontor.kernel.text.TimeText;
 public final class JsonSchema {
     private final boolean forApi;
 
-    /** The schema of a prompt has no forms and no type arguments: it is part of a recorded step, which a replay must make again. */
+    /** The schema of a prompt has no forms: it is part of a recorded step, which a replay must make again. */
     private final boolean withForms;
 
     private JsonSchema(boolean forApi, boolean withForms) {
@@ -21,7 +21,7 @@ public final class JsonSchema {
 
     /** Returns the schema that is sent with a prompt. */
     public static ObjectNode of(Shape shape) {
-        return new JsonSchema(false, false).schema(GenericRecords.unresolved(shape));
+        return new JsonSchema(false, false).schema(shape);
     }
 
     /** Returns the schema of a tool's input. */

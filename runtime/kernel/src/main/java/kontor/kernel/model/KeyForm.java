@@ -6,57 +6,23 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * The form of a map's keys, which are of an enum or of one of the JDK's types.
  *
  * @param constants the names of the enum's constants; empty for another type
- * @param aliases maps each name that a constant has in other releases, in lower case, to its name in this one
  */
-record KeyForm(Class<?> type, List<String> constants, Map<String, String> aliases) implements Form {
-    private KeyForm(Class<?> type) {
+record KeyForm(Class<?> type, List<String> constants) implements Form {
+    KeyForm(Class<?> type) {
         this(
                 type,
                 type.isEnum()
                         ? Stream.of(type.getEnumConstants())
                                 .map(constant -> ((Enum<?>) constant).name())
                                 .toList()
-                        : List.of(),
-                Map.of());
-    }
-
-    /** Returns the form of a type's keys, with the names in the {@code @Was} of its constants. */
-    static KeyForm of(Class<?> type, Function<Class<?>, Map<String, String>> aliases) {
-        var form = new KeyForm(type);
-        return type.isEnum() ? form.knowing(new Shape.Choice(form.asValues().names(), aliases.apply(type))) : form;
-    }
-
-    /** Returns the shape that the constants have as values, which are in lower case. */
-    Shape.Choice asValues() {
-        var lower = new TreeMap<>(aliases);
-        lower.replaceAll((_, constant) -> lower(constant));
-        return new Shape.Choice(constants.stream().map(KeyForm::lower).toList(), lower);
-    }
-
-    /** Returns a copy with the aliases that the constants have as values. */
-    KeyForm knowing(Shape.Choice values) {
-        var known = new TreeMap<>(values.aliases());
-        known.keySet().removeAll(values.names());
-        known.replaceAll((_, name) -> constants.get(values.names().indexOf(name)));
-        return new KeyForm(type, constants, known);
-    }
-
-    /** Returns a key under the name that its constant has in this release. */
-    String current(String key) {
-        return aliases.getOrDefault(lower(key), key);
-    }
-
-    static String lower(String name) {
-        return name.toLowerCase(Locale.ROOT);
+                        : List.of());
     }
 
     @Override
@@ -67,10 +33,11 @@ record KeyForm(Class<?> type, List<String> constants, Map<String, String> aliase
         }
     }
 
-    boolean isReadable(String key) {
+    private boolean isReadable(String key) {
         if (type.isEnum()) {
             return constants.stream()
-                    .anyMatch(name -> name.equals(key) || lower(name).equals(key));
+                    .anyMatch(name ->
+                            name.equals(key) || name.toLowerCase(Locale.ROOT).equals(key));
         }
         // Reading these would load a class, or look up a host.
         if (List.of("Class", "URL").contains(type.getSimpleName())) {

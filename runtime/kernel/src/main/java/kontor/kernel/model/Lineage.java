@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The names that one thing has had, and the lineages of its parts. The root has nouns and rules; a noun has fields and
- * verbs; a field has fields or constants, and those of its keys. Things with one name and no backfill are omitted.
+ * verbs; a field has fields or constants. Things with one name and no backfill are omitted.
  *
  * <p>The store keeps the union of the lineages that all releases have declared. Old code therefore learns the new
  * names, a rollback finds its data, and rows keep the default that they were given.
@@ -34,7 +34,6 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
     static final String CONSTANT = "=";
     private static final String REPLY = ">";
     private static final String BUSINESS = ":";
-    private static final String KEYS = "#";
 
     /** The part of a field that has had a migration. Its backfill only keeps it from being omitted. */
     private static final Lineage MIGRATED = new Lineage(List.of("!"), "true", List.of());
@@ -72,11 +71,6 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
 
     private static Lineage ofField(FieldShape field) {
         var lineage = of(field.names(), field.evolution().backfill(), field.shape());
-        var keys = MapKeys.keys(field.form()).toList();
-        for (int level = 0; level < keys.size(); level++) {
-            lineage =
-                    lineage.with(of(List.of(KEYS + level), null, keys.get(level).asValues()));
-        }
         return field.evolution().fill() == null ? lineage : lineage.with(MIGRATED);
     }
 
@@ -215,13 +209,7 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
                 ? Shape.Fill.REMOVED
                 : field.evolution().fill();
         return field.with(
-                        shape,
-                        new Shape.Evolution(own, fallback, kept != null && kept.fits() ? kept.value() : fallback, fill))
-                .with(MapKeys.with(field.form(), 0, this::applyTo));
-    }
-
-    private KeyForm applyTo(KeyForm key, int level) {
-        return key.knowing((Shape.Choice) part(KEYS + level).applyToValue(key.asValues()));
+                shape, new Shape.Evolution(own, fallback, kept != null && kept.fits() ? kept.value() : fallback, fill));
     }
 
     private Shape applyToValue(Shape shape) {

@@ -11,17 +11,9 @@ import org.jetbrains.annotations.ApiStatus;
  * can read the data.
  */
 public final class Misfits {
-    private static final String KEY =
-            "has a key that its type cannot have: correct the rows, or keep the type and its constants";
-    private static final String REQUIRED =
-            "is required and has no value: fill it with a Migration, give it a @Default, or make it @Nullable; if it was renamed, say @Was";
-
     private final List<Misfit> found = new ArrayList<>();
-    private final Shape.Struct root;
 
-    private Misfits(Shape.Struct root) {
-        this.root = root;
-    }
+    private Misfits() {}
 
     /** The kinds of misfit. */
     public enum Kind {
@@ -40,17 +32,11 @@ public final class Misfits {
     /**
      * A misfit at a dotted path. The problem contains no personal values, so equal misfits can be counted and logged.
      */
-    public record Misfit(String path, Kind kind, String problem) {
-        /** Whether it is in the keys of a map. */
-        @ApiStatus.Internal
-        public boolean isOfKey() {
-            return problem.equals(KEY);
-        }
-    }
+    public record Misfit(String path, Kind kind, String problem) {}
 
     /** Returns all misfits of a stored record. */
     public static List<Misfit> of(Shape.Struct shape, JsonNode stored) {
-        var misfits = new Misfits(shape);
+        var misfits = new Misfits();
         misfits.check(shape, Translation.value(shape, stored), "");
         return misfits.found;
     }
@@ -69,11 +55,7 @@ public final class Misfits {
             case Shape.MapOf(var element) when value.isObject() -> value.forEach(one -> check(element, one, path));
             default -> {
                 if (!value.isNull() && !Fit.whole(value, shape, "").fits()) {
-                    // A BigInteger has the shape of a long, and a rule can send one of any size in a generic record.
-                    boolean mayBeRead = shape.equals(new Shape.Whole(64))
-                            && value.isBigInteger()
-                            && (GenericRecords.isArgument(root, path) || GenericRecords.isInArgument(root, path));
-                    found.add(new Misfit(path, mayBeRead ? Kind.MALFORMED : Kind.UNREADABLE, problem(shape, value)));
+                    found.add(new Misfit(path, Kind.UNREADABLE, problem(shape, value)));
                 }
             }
         }
@@ -85,12 +67,7 @@ public final class Misfits {
         if (found.size() == before && field.form() != null && !(field.form() instanceof DecimalsForm)) {
             var misfit = new Misfit(
                     path, Kind.MALFORMED, "has a value that its type cannot have: correct the rows, or keep the type");
-            var spelled = Spellings.of(field).withUsualCurrencies(value);
-            if (MapKeys.misfit(field.form(), spelled)) {
-                found.add(new Misfit(path, Kind.MALFORMED, KEY));
-            } else {
-                field.form().check(spelled, "", _ -> found.add(misfit));
-            }
+            field.form().check(Spellings.of(field).withUsualCurrencies(value), "", _ -> found.add(misfit));
         }
     }
 
@@ -122,7 +99,9 @@ public final class Misfits {
                         isPrimitive(shape, field)
                                 ? new Misfit(path, Kind.ZERO, "has no value, and reads as " + unset(shape, field))
                                 : new Misfit(
-                                        path, value.has(field.name()) ? kindOfNull(path) : Kind.MISSING, REQUIRED));
+                                        path,
+                                        Kind.MISSING,
+                                        "is required and has no value: fill it with a Migration, give it a @Default, or make it @Nullable; if it was renamed, say @Was"));
             }
         }
         for (var member : value.properties()) {
@@ -133,11 +112,6 @@ public final class Misfits {
                         "is gone, and its values are left only in the histories; if it was renamed, say @Was"));
             }
         }
-    }
-
-    // A rule can send a null inside a type argument, and its receiver reads that.
-    private Kind kindOfNull(String path) {
-        return GenericRecords.isInArgument(root, path) ? Kind.MALFORMED : Kind.MISSING;
     }
 
     /**

@@ -6,7 +6,6 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import kontor.sdk.Personal;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -71,11 +70,6 @@ public sealed interface Shape {
             return type.getPackageName().startsWith("kontor.sdk.");
         }
 
-        /** Returns a copy with each field changed. */
-        Struct with(UnaryOperator<FieldShape> change) {
-            return new Struct(type, fields.stream().map(change).toList(), open);
-        }
-
         /** Whether a field is marked as personal as a whole. */
         @ApiStatus.Internal
         public boolean isPersonal(FieldShape field) {
@@ -122,7 +116,6 @@ public sealed interface Shape {
      * @param least its minimum; null if there is none
      * @param evolution its other names, and its defaults
      * @param form what its Java type demands beyond the shape; null if nothing
-     * @param unresolved the field without the type arguments of its {@linkplain GenericRecords generic record}; null if it has none
      */
     record FieldShape(
             String name,
@@ -134,23 +127,7 @@ public sealed interface Shape {
             boolean unique,
             @Nullable Long least,
             Evolution evolution,
-            @Nullable Form form,
-            @Nullable FieldShape unresolved) {
-        /** A field that is no generic record. */
-        public FieldShape(
-                String name,
-                Shape shape,
-                boolean required,
-                boolean indexed,
-                boolean secret,
-                boolean searchable,
-                boolean unique,
-                @Nullable Long least,
-                Evolution evolution,
-                @Nullable Form form) {
-            this(name, shape, required, indexed, secret, searchable, unique, least, evolution, form, null);
-        }
-
+            @Nullable Form form) {
         /** A field whose shape says it all. */
         public FieldShape(
                 String name,
@@ -190,21 +167,12 @@ public sealed interface Shape {
 
         /** Returns a copy with another shape and evolution. */
         public FieldShape with(Shape other, Evolution evolved) {
-            return new FieldShape(
-                    name, other, required, indexed, secret, searchable, unique, least, evolved, form, unresolved);
+            return new FieldShape(name, other, required, indexed, secret, searchable, unique, least, evolved, form);
         }
 
         /** Returns a copy with this form. */
         public FieldShape with(@Nullable Form other) {
-            return new FieldShape(
-                    name, shape, required, indexed, secret, searchable, unique, least, evolution, other, unresolved);
-        }
-
-        /** Returns a copy that is the resolved form of another field. */
-        @ApiStatus.Internal
-        public FieldShape resolving(@Nullable FieldShape other) {
-            return new FieldShape(
-                    name, shape, required, indexed, secret, searchable, unique, least, evolution, form, other);
+            return new FieldShape(name, shape, required, indexed, secret, searchable, unique, least, evolution, other);
         }
 
         /** Returns a field without annotations. */
@@ -215,24 +183,12 @@ public sealed interface Shape {
         /** Returns a copy that need not have a value. */
         @ApiStatus.Internal
         public FieldShape optional() {
-            return new FieldShape(
-                    name,
-                    shape,
-                    false,
-                    indexed,
-                    secret,
-                    searchable,
-                    unique,
-                    least,
-                    evolution,
-                    form,
-                    unresolved == null ? null : unresolved.optional());
+            return new FieldShape(name, shape, false, indexed, secret, searchable, unique, least, evolution, form);
         }
 
         /** Returns a copy with an index. */
         FieldShape withIndex() {
-            return new FieldShape(
-                    name, shape, required, true, secret, searchable, unique, least, evolution, form, unresolved);
+            return new FieldShape(name, shape, required, true, secret, searchable, unique, least, evolution, form);
         }
     }
 

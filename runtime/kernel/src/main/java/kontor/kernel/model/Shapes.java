@@ -48,7 +48,7 @@ public final class Shapes {
     private static final ClassValue<Shape.Struct> RECORDS = new ClassValue<>() {
         @Override
         protected Shape.Struct computeValue(Class<?> record) {
-            return TypeArguments.resolve(struct(record, new HashSet<>()), new Plain());
+            return struct(record, new HashSet<>());
         }
     };
 
@@ -61,25 +61,7 @@ public final class Shapes {
 
     /** Returns the shape of a record class, or of a component's class. */
     public static Shape of(Class<?> type) {
-        var shape = ofClass(type, new HashSet<>());
-        return shape instanceof Shape.Struct record ? TypeArguments.resolve(record, new Plain()) : shape;
-    }
-
-    private static final class Plain implements TypeArguments.PlainShapes {
-        @Override
-        public Shape of(Class<?> type) {
-            return ofClass(type, new HashSet<>());
-        }
-
-        @Override
-        public @Nullable Form form(JavaType type) {
-            return new FormReader(Set.of()).of(type);
-        }
-
-        @Override
-        public @Nullable JsonNode fallback(RecordComponent component, Shape shape) {
-            return Shapes.fallback(component, shape);
-        }
+        return ofClass(type, new HashSet<>());
     }
 
     /** Returns the JSON of a record with its {@code @Secret} components set to null. */
@@ -296,7 +278,7 @@ public final class Shapes {
             if (JavaTypes.isNoKey(type)) {
                 return new Forms.Unreadable(type.getSimpleName() + " cannot be made from the text of a key");
             }
-            return type.isEnum() || JavaTypes.isJdks(type) ? KeyForm.of(type, Shapes::aliases) : null;
+            return type.isEnum() || JavaTypes.isJdks(type) ? new KeyForm(type) : null;
         }
 
         private @Nullable Form bean(JavaType type) {
@@ -338,7 +320,10 @@ public final class Shapes {
                 // The record's own shape has checked the components without type variables.
                 for (var component : type.getRawClass().getRecordComponents()) {
                     if (!(component.getGenericType() instanceof Class)) {
-                        fields.add(field(component.getName(), GenericRecords.typeOf(component, type)));
+                        var filled = Json.MAPPER
+                                .getTypeFactory()
+                                .resolveMemberType(component.getGenericType(), type.getBindings());
+                        fields.add(field(component.getName(), filled));
                     }
                 }
             } else {

@@ -69,7 +69,7 @@ public final class Translation {
                 }
             }
             var given = result.path(field.name());
-            var translated = KeyRenaming.apply(field.form(), value(field.shape(), given));
+            var translated = value(field.shape(), given);
             if (translated != given) {
                 result = copy(result).set(field.name(), translated);
             }
@@ -129,10 +129,7 @@ public final class Translation {
         if (field == null) {
             return path;
         }
-        return dot < 0
-                ? field.name()
-                : field.name() + "."
-                        + path(field.shape(), KeyRenaming.applyToPath(field.form(), path.substring(dot + 1)));
+        return dot < 0 ? field.name() : field.name() + "." + path(field.shape(), path.substring(dot + 1));
     }
 
     /**
@@ -141,9 +138,7 @@ public final class Translation {
      */
     public static String signature(FieldShape field) {
         var backfill = field.evolution().backfill();
-        return (backfill == null ? "" : "=" + Json.text(backfill))
-                + signature(field.shape())
-                + KeyRenaming.signatureOf(field.form());
+        return (backfill == null ? "" : "=" + Json.text(backfill)) + signature(field.shape());
     }
 
     private static String signature(Shape shape) {

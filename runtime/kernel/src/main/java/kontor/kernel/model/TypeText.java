@@ -80,17 +80,9 @@ public record TypeText(String text) {
 
     /** Whether it has the component that is at a dotted path in the shape of another release. */
     public boolean has(Shape shape, String path) {
-        return has(shape, path, GenericRecords.isInArgument(shape, path));
-    }
-
-    // The manifests of earlier versions do not say what a type argument has.
-    private boolean has(Shape shape, String path, boolean isInArgument) {
-        if (isInArgument && element().equals("any")) {
-            return true;
-        }
         var names = path.split("\\.", 2);
         return DataUse.fieldAt(shape, names[0]) instanceof Shape.FieldShape field
                 && among(components(), field) instanceof TypeText type
-                && (names.length == 1 || type.has(field.shape(), names[1], isInArgument));
+                && (names.length == 1 || type.has(field.shape(), names[1]));
     }
 }

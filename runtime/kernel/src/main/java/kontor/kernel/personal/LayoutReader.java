@@ -4,8 +4,6 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,15 +53,9 @@ final class LayoutReader {
     };
 
     private final Lexicon words;
-    private final Map<Class<?>, Set<String>> ignored = new LinkedHashMap<>();
 
     LayoutReader(Lexicon words) {
         this.words = words;
-    }
-
-    /** Returns, by record, why annotations in its generic components are in none of the layouts read so far. */
-    Map<Class<?>, Set<String>> ignored() {
-        return ignored;
     }
 
     /** Whether a shape has a {@link Personal} component at any depth. */
@@ -182,24 +174,9 @@ final class LayoutReader {
         if (personal != null) {
             return whole(field, personal.of().isEmpty() ? null : owner(struct, field, personal.of()));
         }
-        if (!(field.unresolved() instanceof FieldShape unresolved)) {
-            return inParts(field, field.shape());
-        }
-        try {
-            return inParts(field, field.shape());
-        } catch (KontorException invalid) {
-            var member = inParts(field, unresolved.shape());
-            ignored.computeIfAbsent(struct.type(), _ -> new LinkedHashSet<>())
-                    .add("the @Personal values in " + struct.word() + "." + field.name()
-                            + " are neither encrypted nor erased, because " + invalid.getMessage());
-            return member;
-        }
-    }
-
-    private @Nullable Member inParts(FieldShape field, Shape shape) {
-        var inner = structIn(shape);
+        var inner = structIn(field.shape());
         var parts = inner == null ? null : of(inner);
-        return parts == null ? null : new Member(names(field), shape, null, parts);
+        return parts == null ? null : new Member(names(field), field.shape(), null, parts);
     }
 
     private static Member whole(FieldShape field, @Nullable Owner owner) {

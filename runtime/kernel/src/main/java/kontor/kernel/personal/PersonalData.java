@@ -34,7 +34,6 @@ public final class PersonalData {
     private final Set<String> persons = new HashSet<>();
 
     private final boolean isEmpty;
-    private final LayoutReader reader;
 
     /** Reads the annotations of a model. Refused with KON-1720 or KON-1721. */
     public PersonalData(Model model) {
@@ -44,7 +43,6 @@ public final class PersonalData {
     /** Reads them while the model is being built. Internal. */
     public PersonalData(Lexicon words) {
         this.words = words;
-        this.reader = new LayoutReader(words);
         this.isEmpty = Stream.concat(
                         words.nouns().stream().map(NounModel::shape),
                         words.verbs().stream()
@@ -55,6 +53,7 @@ public final class PersonalData {
         if (isEmpty) {
             return;
         }
+        var reader = new LayoutReader(words);
         words.nouns().forEach(noun -> add(nouns, noun.name(), reader.of(noun.shape())));
         for (var verb : words.verbs()) {
             add(payloads, verb.name(), reader.of(verb));
@@ -83,11 +82,6 @@ public final class PersonalData {
         if (owner != null && !owner.isReference()) {
             persons.add(owner.noun());
         }
-    }
-
-    /** Returns, by record, why annotations in its generic components are invalid. */
-    Map<Class<?>, Set<String>> ignored() {
-        return reader.ignored();
     }
 
     /** Whether no record has a {@code @Personal} component. Then nothing is personal, not even a delivery. */

@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kontor.kernel.model.GenericRecords;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
@@ -265,7 +264,7 @@ final class PolicyReader {
     }
 
     private Shape shape(String target, Shape.Struct record, String path) {
-        var shape = GenericRecords.unresolved(record);
+        Shape shape = record;
         for (var part : path.split("\\.", -1)) {
             var field = shape instanceof Shape.Struct struct ? struct.field(part) : null;
             if (field == null) {

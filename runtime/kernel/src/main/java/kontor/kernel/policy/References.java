@@ -10,12 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import kontor.kernel.model.Fit;
-import kontor.kernel.model.GenericRecords;
 import kontor.kernel.model.Shape;
 import kontor.sdk.Ref;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the components of the type {@link Ref} in a record and in its JSON, but not in the type arguments of a generic record. */
+/** Finds the components of the type {@link Ref} in a record and in its JSON. */
 public final class References {
     private References() {}
 
@@ -40,7 +39,7 @@ public final class References {
 
     static List<Reference> in(Shape.Struct record, JsonNode value) {
         var found = new ArrayList<Reference>();
-        collect(GenericRecords.occurIn(record) ? GenericRecords.unresolved(record) : record, null, value, "", found);
+        collect(record, null, value, "", found);
         return found;
     }
 
@@ -83,8 +82,7 @@ public final class References {
                     if (target != null) {
                         found.put(field.name(), target);
                     }
-                    declaredBy(GenericRecords.unresolved(field).shape())
-                            .forEach((path, inner) -> found.put(field.name() + "." + path, inner));
+                    declaredBy(field.shape()).forEach((path, inner) -> found.put(field.name() + "." + path, inner));
                 }
             }
             case Shape.ListOf(var element) -> found.putAll(declaredBy(element));

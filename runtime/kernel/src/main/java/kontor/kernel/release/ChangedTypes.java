@@ -7,7 +7,6 @@ import java.util.TreeSet;
 import kontor.kernel.model.DataUse;
 import kontor.kernel.model.FieldMigration;
 import kontor.kernel.model.Json;
-import kontor.kernel.model.MapKeys;
 import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Shape;
@@ -44,26 +43,18 @@ final class ChangedTypes {
             }
             if (own.nouns().get(word) instanceof Map<String, String> fields) {
                 found.compare(word, fields, shape, Access.READ);
-                found.compareKeys(word, own.keysOf(word), shape, Access.READ);
                 if (rule.uses() == null || changed.containsKey(word + DataUse.NEW_ROW)) {
                     found.compareRecords(word, TypeText.of(fields), shape, Access.CREATE);
-                    found.compareKeys(word, own.keysOf(word), shape, Access.CREATE);
                 }
                 var written = new TreeMap<>(fields);
                 written.keySet().removeIf(field -> rule.uses() != null && !changed.containsKey(word + "." + field));
                 found.compare(word, written, shape, Access.CHANGE);
-                var keys = new TreeMap<>(own.keysOf(word));
-                keys.keySet().removeIf(path -> !written.containsKey(path.split("\\.", 2)[0]));
-                found.compareKeys(word, keys, shape, Access.CHANGE);
             } else if (word.endsWith(Manifest.REPLY)) {
                 found.compare(word.replace(Manifest.REPLY, ""), uses.get(word), shape, Access.READ);
             } else if (own.awaitedBy(name).contains(word)) {
-                boolean isDeclared = own.verbs().containsKey(word);
-                found.compare(word, own.payload(word, isDeclared), shape, Access.READ);
-                found.compareKeys(word, own.keysOf(isDeclared ? word : word.split("\\.", 2)[0]), shape, Access.READ);
+                found.compare(word, own.payload(word, own.verbs().containsKey(word)), shape, Access.READ);
             } else {
                 found.compare(word, own.verbs().get(word), shape, Access.CREATE);
-                found.compareKeys(word, own.keysOf(word), shape, Access.CREATE);
             }
         }
         return found.problems;
@@ -80,9 +71,6 @@ final class ChangedTypes {
     }
 
     private void compareField(String place, TypeText before, FieldShape field, Access access) {
-        if (Manifest.isUnresolved(before.text(), field)) {
-            return;
-        }
         var now = new TypeText(Manifest.type(field));
         var from = access == Access.READ ? now : before;
         var to = access == Access.READ ? before : now;
@@ -111,22 +99,6 @@ final class ChangedTypes {
         } else if (!holds(to, from, access)) {
             add(place, "a value of another type", access);
         }
-    }
-
-    private void compareKeys(String word, Map<String, String> types, Shape shape, Access access) {
-        types.forEach((path, type) -> {
-            if (DataUse.fieldAt(shape, path) instanceof FieldShape field) {
-                var before = MapKeys.constants(type).stream()
-                        .map(one -> MapKeys.current(field, one))
-                        .toList();
-                var now = MapKeys.constants(MapKeys.type(field));
-                var known = access == Access.READ ? before : now;
-                (access == Access.READ ? now : before)
-                        .stream()
-                                .filter(one -> !known.isEmpty() && !known.contains(one))
-                                .forEach(one -> add(word + "." + path, "the key " + one, access));
-            }
-        });
     }
 
     // A wider number matters only to a rule that uses it, and UsedComponents finds those.

@@ -18,7 +18,6 @@ import kontor.kernel.entity.Fills;
 import kontor.kernel.model.DataUse;
 import kontor.kernel.model.Erased;
 import kontor.kernel.model.FieldMigration;
-import kontor.kernel.model.GenericRecords;
 import kontor.kernel.model.Lineage;
 import kontor.kernel.model.Migrations;
 import kontor.kernel.model.Misfits;
@@ -289,14 +288,7 @@ public final class DataCheck {
         }
         filled.forEach(
                 (field, rows) -> notes.add(new Data(noun.name(), field, "gets its default", rows, false).line()));
-        counts.forEach((misfit, rows) -> {
-            boolean isNew = isNew(noun, misfit, types);
-            if (!isNew && wasUnresolved(noun, misfit, types)) {
-                notes.add(new Data(noun.name(), misfit.path(), misfit.problem(), rows.count(), false).line());
-            } else {
-                report(noun, misfit, rows, columns, isNew);
-            }
-        });
+        counts.forEach((misfit, rows) -> report(noun, misfit, rows, columns, isNew(noun, misfit, types)));
         migrations.report(problems, notes);
         noteCoverage(noun, types, columns);
         gaps.report(counts, problems);
@@ -306,14 +298,10 @@ public final class DataCheck {
     private Set<Misfit> misfits(NounModel noun, JsonNode row) {
         var misfits = new LinkedHashSet<>(Misfits.of(noun.shape(), row));
         misfits.removeIf(misfit -> misfit.path().equals(Erased.FIELDS)
-                || ((misfit.kind() == Misfits.Kind.MISSING || isNullInArgument(noun, misfit))
+                || (misfit.kind() == Misfits.Kind.MISSING
                         && (FieldMigration.of(noun.field(misfit.path())) != null
                                 || erased.isErased(noun, row, misfit.path().split("\\.", 2)[0]))));
         return misfits;
-    }
-
-    private static boolean isNullInArgument(NounModel noun, Misfit misfit) {
-        return misfit.kind() == Misfits.Kind.MALFORMED && GenericRecords.isInArgument(noun.shape(), misfit.path());
     }
 
     /** Whether a path leads to a field with a migration, in the copy of a record that another noun holds. */
@@ -323,9 +311,7 @@ public final class DataCheck {
 
     // Earlier versions stored malformed values. They stop no deployment, but somebody must correct them.
     private boolean isReported(NounModel noun, Misfit misfit, @Nullable Map<String, String> types) {
-        return misfit.kind() == Misfits.Kind.MALFORMED
-                || wasUnresolved(noun, misfit, types)
-                || isNew(noun, misfit, types);
+        return misfit.kind() == Misfits.Kind.MALFORMED || isNew(noun, misfit, types);
     }
 
     /** Whether this release introduces a misfit. One that the previous release also had is no reason to refuse. */
@@ -336,13 +322,6 @@ public final class DataCheck {
         var path = List.of(misfit.path().split("\\.", -1));
         var type =
                 Manifest.under(lineage.part(noun.name()).part(path.getFirst()).names(), types);
-        if (misfit.isOfKey() && Objects.requireNonNull(before).mayDifferInKeys(noun, misfit.path())) {
-            return true;
-        }
-        if (wasUnresolved(noun, misfit, types)) {
-            return !catalog.isNewest(model.release())
-                    && Objects.requireNonNull(before).mayDifferInFormsOf(noun);
-        }
         if (misfit.kind() == Misfits.Kind.GONE) {
             return type != null && (path.size() == 1 || type.contains(path.getLast() + "="));
         }
@@ -352,14 +331,6 @@ public final class DataCheck {
         }
         return !Manifest.type(Objects.requireNonNull(noun.field(path.getFirst())))
                 .equals(type);
-    }
-
-    /** Whether a misfit is in a generic record whose type arguments the manifest of the previous release leaves out. */
-    private static boolean wasUnresolved(NounModel noun, Misfit misfit, @Nullable Map<String, String> types) {
-        return types != null
-                && misfit.path().contains(".")
-                && noun.field(misfit.path().split("\\.", 2)[0]) instanceof Shape.FieldShape field
-                && Manifest.isUnresolved(Manifest.under(field.names(), types), field);
     }
 
     private void report(NounModel noun, Misfit misfit, RowTally rows, Set<String> columns, boolean isNew) {

@@ -15,11 +15,9 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.model.Constraints;
 import kontor.kernel.model.DataUse;
 import kontor.kernel.model.Deployment;
-import kontor.kernel.model.GenericRecords;
 import kontor.kernel.model.InventedValues;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.JsonSchema;
-import kontor.kernel.model.MapKeys;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
@@ -40,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param rules its rules by name
  * @param awaited the types of messages that its code waits for
  * @param forms for each noun whose types demand more than their shapes, a hash of these demands; under {@code Noun.field}, the
- *     field's {@link Constraints}; and the types of the {@link MapKeys}
+ *     field's {@link Constraints}
  * @param openings what its policies allow; null if it has none
  * @param waits the types that each rule may wait for, if any; null in manifests of earlier versions
  */
@@ -69,9 +67,6 @@ public record Manifest(
 
     /** Among the forms, the key of the searchable fields, between spaces. Earlier versions did not record them. */
     private static final String SEARCHABLE = "searchable fields";
-
-    /** Among the forms, the prefix of a noun or verb and the path of a map in it. Earlier versions did not record keys. */
-    private static final String KEYS = "keys of ";
 
     /** A manifest that does not say which rule waits for what. */
     public Manifest(
@@ -270,14 +265,9 @@ public record Manifest(
     private static Map<String, String> formsOf(Model model) {
         var forms = new TreeMap<String, String>();
         model.nouns().stream().filter(noun -> !noun.shape().isBuiltIn()).forEach(noun -> {
-            forms.put(noun.name(), formsOf(noun.shape()));
-            MapKeys.types(noun.shape()).forEach((path, type) -> forms.put(KEYS + noun.name() + " " + path, type));
+            forms.put(noun.name(), formsOf(noun));
             noun.fields().forEach(field -> forms.put(noun.name() + "." + field.name(), Constraints.signature(field)));
         });
-        model.verbs().stream()
-                .filter(verb -> verb.external() && !verb.shape().isBuiltIn())
-                .forEach(verb -> MapKeys.types(verb.shape())
-                        .forEach((path, type) -> forms.put(KEYS + verb.name() + " " + path, type)));
         forms.values().removeIf(String::isEmpty);
         forms.put(
                 SEARCHABLE,
@@ -312,57 +302,15 @@ public record Manifest(
         return waits != null ? Set.copyOf(waits.getOrDefault(rule, List.of())) : Deployment.awaitedByAnyRule(awaited);
     }
 
-    private static String formsOf(Shape shape) {
-        var schema = JsonSchema.forTool(shape);
-        return schema.equals(JsonSchema.of(shape)) ? "" : Ids.hash(Json.text(schema));
+    private static String formsOf(NounModel noun) {
+        var schema = JsonSchema.forTool(noun.shape());
+        return schema.equals(JsonSchema.of(noun.shape())) ? "" : Ids.hash(Json.text(schema));
     }
 
     /** Whether this release's rows of a noun may lack the forms that it has now. */
     boolean lacksFormsOf(NounModel noun) {
-        var wanted = formsOf(noun.shape());
+        var wanted = formsOf(noun);
         return !wanted.isEmpty() && (forms == null || !wanted.equals(under(noun.names(), forms)));
-    }
-
-    /**
-     * Whether this release may have had other type arguments or keys in a noun. The types of earlier versions leave both out, but the
-     * hash of their forms covers them.
-     */
-    boolean mayDifferInFormsOf(NounModel noun) {
-        if (forms == null) {
-            return false;
-        }
-        var own = Objects.requireNonNullElse(under(noun.names(), forms), "");
-        return !own.equals(formsOf(noun.shape())) && !own.equals(formsOf(GenericRecords.unresolved(noun.shape())));
-    }
-
-    /** Whether a type is that of a field as earlier versions described it, without its type arguments. */
-    static boolean isUnresolved(@Nullable String type, FieldShape field) {
-        return !type(field).equals(type)
-                && type(GenericRecords.unresolved(field)).equals(type);
-    }
-
-    /** Returns the types of the keys in a noun or verb by their paths, as far as they are recorded. */
-    Map<String, String> keysOf(String word) {
-        var prefix = KEYS + word + " ";
-        var keys = new TreeMap<String, String>();
-        Objects.requireNonNullElse(forms, Map.<String, String>of()).forEach((name, type) -> {
-            if (name.startsWith(prefix)) {
-                keys.put(name.substring(prefix.length()), type);
-            }
-        });
-        return keys;
-    }
-
-    /** Whether the map at a path of a noun may have had keys of another type in this release. */
-    boolean mayDifferInKeys(NounModel noun, String path) {
-        var field = Objects.requireNonNull(DataUse.fieldAt(noun.shape(), path));
-        return noun.names().stream()
-                .flatMap(name -> keysOf(name).entrySet().stream())
-                .filter(keys ->
-                        keys.getKey().equals(path) || field.equals(DataUse.fieldAt(noun.shape(), keys.getKey())))
-                .findFirst()
-                .map(keys -> !keys.getValue().equals(MapKeys.type(field)))
-                .orElseGet(() -> mayDifferInFormsOf(noun));
     }
 
     /** Whether a rule belongs to the node. */

@@ -96,7 +96,6 @@ final class UnfilledValues {
         return type == null
                 ? !types.isEmpty()
                 : path.contains(".")
-                        && !Manifest.isUnresolved(type, outer)
                         && Objects.requireNonNull(DataUse.fieldAt(noun.shape(), path)).names().stream()
                                 .noneMatch(name -> type.contains(name + "="));
     }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Fit;
-import kontor.kernel.model.GenericRecords;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
@@ -220,23 +219,7 @@ public final class Filters {
     public static @Nullable Shape shape(NounModel noun, String path) {
         var parts = path.split("\\.", -1);
         var first = noun.field(parts[0]);
-        if (first == null) {
-            return null;
-        }
-        var shape = below(first.shape(), parts);
-        if (first.unresolved() == null && !GenericRecords.occurIn(first.shape())) {
-            return shape;
-        }
-        // Stores compare the parts of a type argument as plain JSON. A shape matters there only to translate a value.
-        return shape != null && Translation.affects(Shape.FieldShape.plain(path, shape, false))
-                ? shape
-                : below(
-                        GenericRecords.unresolved(first).shape(),
-                        Translation.path(noun.shape(), path).split("\\.", -1));
-    }
-
-    private static @Nullable Shape below(Shape first, String[] parts) {
-        Shape shape = first;
+        Shape shape = first == null ? null : first.shape();
         for (int i = 1; i < parts.length && shape != null; i++) {
             shape = switch (shape) {
                 case Shape.Struct struct -> {

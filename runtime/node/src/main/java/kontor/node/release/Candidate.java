@@ -8,7 +8,7 @@ import kontor.kernel.guard.Fence;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Model;
-import kontor.kernel.personal.IgnoredPersonal;
+import kontor.kernel.personal.IgnoredAnnotations;
 import kontor.kernel.release.ChangeCheck;
 import kontor.kernel.release.DataCheck;
 import kontor.kernel.release.Inventory;
@@ -30,7 +30,7 @@ public final class Candidate {
     /** Reads businesses. Refused with KON-1033, KON-11xx or KON-1723. */
     public Candidate(Businesses businesses) {
         this(businesses, businesses.code());
-        IgnoredPersonal.refuse(code.model());
+        IgnoredAnnotations.refuse(code.model());
     }
 
     /** Takes businesses that are deployed already. */

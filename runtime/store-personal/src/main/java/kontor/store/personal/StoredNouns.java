@@ -41,8 +41,7 @@ public final class StoredNouns {
                 isPlain && field.unique(),
                 field.least(),
                 field.evolution(),
-                isPlain ? field.form() : null,
-                field.unresolved());
+                isPlain ? field.form() : null);
     }
 
     // The column must also hold the values from before the field was personal.

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 import kontor.kernel.backend.Columns;
-import kontor.kernel.model.GenericRecords;
 import kontor.kernel.model.NounModel;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -82,12 +81,11 @@ final class Migration {
         taken.addAll(List.of("_before", "_changed"));
         var columns = new ArrayList<FieldColumn>();
         for (var field : noun.fields()) {
-            // A time in a type argument has the key of a text, as conditions expect.
-            var shape = GenericRecords.unresolved(field).shape();
-            var kind = FieldColumn.Kind.recorded(shape);
+            var kind = FieldColumn.Kind.recorded(field.shape());
             var plan = stored.plan(field, kind);
             var name = plan.kept() == null ? Columns.freeName(plain(field.name()), taken::add) : plan.kept();
-            var column = new FieldColumn(field.name(), plan.key(), shape, FieldColumn.Kind.of(shape), name);
+            var column =
+                    new FieldColumn(field.name(), plan.key(), field.shape(), FieldColumn.Kind.of(field.shape()), name);
             if (plan.kept() == null) {
                 add(table, column, kind + plan.suffix(), plan.needsFilling(), !isNew && field.required());
             }
