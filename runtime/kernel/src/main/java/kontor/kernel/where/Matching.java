@@ -180,7 +180,15 @@ public final class Matching {
         if (a.isNull() || b.isNull()) {
             return a.isNull() && b.isNull();
         }
-        return ordered(shape, a, b) ? order(shape, a, b) == 0 : a.equals(b);
+        return ordered(shape, a, b) ? order(shape, a, b) == 0 : a.equals(Matching::compareParts, b);
+    }
+
+    // A small long is read back from JSON as an int.
+    private static int compareParts(JsonNode a, JsonNode b) {
+        if (a.isIntegralNumber() && b.isIntegralNumber()) {
+            return a.bigIntegerValue().compareTo(b.bigIntegerValue());
+        }
+        return a.equals(b) ? 0 : 1;
     }
 
     /** Returns a canonical string that is the same for {@link #equal} values, or null for JSON null. */

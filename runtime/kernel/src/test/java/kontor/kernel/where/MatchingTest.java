@@ -185,4 +185,12 @@ class MatchingTest {
         assertThat(Matching.order(text, Json.of("a"), Json.of("ab"))).isNegative();
         assertThat(Matching.order(text, Json.of("Z"), Json.of("a"))).isNegative();
     }
+
+    @Test
+    void aRecordWithALongEqualsItsStoredForm() {
+        var stored = Json.object().put("n", 3);
+
+        assertThat(Matching.equal(null, stored, Json.object().put("n", 3L))).isTrue();
+        assertThat(Matching.equal(null, stored, Json.object().put("n", 4L))).isFalse();
+    }
 }
