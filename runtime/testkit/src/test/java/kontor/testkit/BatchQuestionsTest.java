@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.port.Gateway.Operation;
@@ -47,6 +48,16 @@ class BatchQuestionsTest {
                     for (int i = 0; i < all.size(); i++) {
                         tell("print " + all.get(i).tally() + " " + labels[i]);
                     }
+                })
+                .batch(3, minutes(1))
+                .retry(Retry.never());
+
+        final Rule receipts = onBatch($.Tally.housed, all -> {
+                    for (var hit : all) {
+                        var reference = Run.current().call("bank", "pay", hit.number(), String.class);
+                        tell("receipt " + hit.tally() + " " + reference);
+                    }
+                    tell("close " + ids(all));
                 })
                 .batch(3, minutes(1))
                 .retry(Retry.never());
@@ -156,6 +167,20 @@ class BatchQuestionsTest {
 
             assertThat(stage.states("x", "z")).containsOnly(COMPLETED);
             assertThat(balance(stage)).isEqualTo(123);
+        });
+    }
+
+    @Test
+    void aPaymentWhoseReferenceALostMessageHasCitedIsNotTakenForAnEqualOne() {
+        withoutCrash(Bank.class, stage -> {
+            var payments = new AtomicInteger();
+            stage.bank = _ -> Json.of("PAY" + payments.incrementAndGet());
+            failAndLose(stage, $.Tally.housed, "x");
+            stage.operate("y", Operation.RETRY);
+
+            assertThat(stage.accepted)
+                    .containsExactly("receipt x PAY1", "receipt y PAY2", "receipt z PAY3", "close [y, z]");
+            assertThat(payments).hasValue(3);
         });
     }
 

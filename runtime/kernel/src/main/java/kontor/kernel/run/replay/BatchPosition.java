@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.run.StepKind;
@@ -59,6 +60,25 @@ final class BatchPosition {
     /** Whether an earlier step with the request of the next one may be that step. One that the body has gone past was for a lost message. */
     boolean mayBeOwn(StepRecord identical) {
         return isAhead(identical) || isReordered || mentions.in(identical).hasPresent();
+    }
+
+    /** Leaves out the first of several identical calls as long as the next step, for a lost message, has cited its answer. */
+    <T> List<T> withoutCited(List<T> identical, Function<T, StepRecord> stepOf) {
+        int from = 0;
+        while (from + 1 < identical.size()
+                && isCitedForLost(stepOf.apply(identical.get(from)), stepOf.apply(identical.get(from + 1)))) {
+            from++;
+        }
+        return identical.subList(from, identical.size());
+    }
+
+    private boolean isCitedForLost(StepRecord call, StepRecord next) {
+        return StepKind.CALL.is(call)
+                && next.outcome() instanceof Outcome.Done
+                && steps.subList(placeOf(call), Math.max(placeOf(call), placeOf(next))).stream()
+                        .anyMatch(step -> mentions.in(step).hasDeparted()
+                                && !mentions.in(step).hasPresent()
+                                && Mentions.cites(step, call, next));
     }
 
     /**

@@ -10,7 +10,8 @@ final class BatchQuestions {
     static String unsure(StepKind kind, String target) {
         return mayHaveDone(kind, target)
                 + " Look at its steps, and at those of a cancelled run that has executed it, unless retention has deleted that. A retry"
-                + " carries out this step and all later ones in doubt, even if they were done";
+                + " carries out this step and all later ones in doubt, even if they were done. If they were, do what is left manually and"
+                + " cancel each run of the batch";
     }
 
     // The index keeps an answer from counting in a later line-up.

@@ -341,9 +341,11 @@ public final class EarlierWork {
             return role(kind) == Role.EFFECT ? new Verdict.Unsure() : new Verdict.New();
         }
         var order = position();
-        var identical = same.stream()
-                .filter(one -> one.hash.equals(hash) && order.mayBeOwn(one.step))
-                .toList();
+        var identical = order.withoutCited(
+                same.stream()
+                        .filter(one -> one.hash.equals(hash) && order.mayBeOwn(one.step))
+                        .toList(),
+                one -> one.step);
         return switch (role(kind)) {
             case READ -> observed(same, isOwn(identical) ? identical.getFirst() : null);
             case PAUSE ->

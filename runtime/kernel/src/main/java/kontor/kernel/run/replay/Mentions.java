@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepRecord;
 
@@ -179,6 +180,17 @@ public final class Mentions {
                         .filter(Mentions::hasLetter)
                         .toList()
                         .equals(words(other).filter(Mentions::hasLetter).toList());
+    }
+
+    /** Whether a step has a reference from the answer to a call, which the answer to another call lacks. */
+    static boolean cites(StepRecord step, StepRecord call, StepRecord other) {
+        var references = wordsOfAnswer(call);
+        references.removeAll(wordsOfAnswer(other));
+        return words(step).anyMatch(word -> word.length() >= FEWEST_DIGITS && references.contains(word));
+    }
+
+    private static Set<String> wordsOfAnswer(StepRecord step) {
+        return new HashSet<>(step.outcome() instanceof Outcome.Done(var value) ? flat(texts("", value)) : List.of());
     }
 
     private static Stream<String> words(StepRecord step) {

@@ -9,8 +9,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kontor.kernel.message.Ids;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.VerbModel;
+import kontor.kernel.personal.Erasure;
 import kontor.kernel.port.Gateway.Effects;
 import kontor.kernel.run.RetryQuestions;
 import kontor.kernel.run.RunHost.End;
@@ -35,6 +37,10 @@ final class RetriedSaga {
             " may not have been reversed, and its record was erased with a person, so Kontor cannot tell whether the retry"
                     + " would repeat it. Retry with --effects repeat (HTTP: ?effects=repeat) to make all such writes again,"
                     + " or do what is left manually and cancel each run of the batch";
+
+    private static final String ERASED_ANSWER =
+            " cannot be kept, because its answer was erased with a person. Do what is left manually and cancel each run of the"
+                    + " batch, or retry with --effects repeat (HTTP: ?effects=repeat) to make the call a second time";
 
     private static final String KEEP_OR_REPEAT =
             "If both serve the same purpose, retry " + RetryQuestions.KEEP + ": the new step is then not carried out,"
@@ -157,7 +163,8 @@ final class RetriedSaga {
                 .limit(batch == null ? 1 : Long.MAX_VALUE)
                 .toList();
         if (!identical.isEmpty()) {
-            return decideIdentical(identical);
+            return decideIdentical(
+                    batch == null ? identical : batch.position.withoutCited(identical, SagaEffect::step));
         }
         if (cutOff.stream().anyMatch(step -> kind.is(step) && isSame.test(step))) {
             return carryOutNew();
@@ -284,12 +291,26 @@ final class RetriedSaga {
     private Decision decideSame(SagaEffect effect) {
         return switch (effect.fate()) {
             case REVERSED, IDEMPOTENT -> repeat(effect);
-            case STANDS -> new Decision.Keep(effect.step());
+            case STANDS -> keep(effect);
             case UNSURE ->
                 confirmed == null
                         ? ask(effect, " may not have been reversed. " + Effects.ADVICE)
-                        : confirmed == Effects.KEEP ? new Decision.Keep(effect.step()) : repeat(effect);
+                        : confirmed == Effects.KEEP ? keep(effect) : repeat(effect);
         };
+    }
+
+    private Decision keep(SagaEffect effect) {
+        var step = effect.step();
+        boolean hasLostAnswer = StepKind.CALL.is(step)
+                && step.hash().equals(Erasure.HASH)
+                && step.outcome() instanceof Outcome.Done(var value)
+                && value.isNull();
+        if (!hasLostAnswer) {
+            return new Decision.Keep(step);
+        }
+        return answer == Effects.REPEAT && wasAsked(effect) && asked.endsWith(ERASED_ANSWER)
+                ? new Decision.CarryOut()
+                : ask(effect, ERASED_ANSWER);
     }
 
     // An order is charged only once, also after its refund. The rule would take the earlier success for a new one.
@@ -325,7 +346,7 @@ final class RetriedSaga {
             return answer == Effects.REPEAT && asked.endsWith(ERASED) ? new Decision.CarryOut() : ask(effect, ERASED);
         }
         if (chosen == Effects.KEEP && obstacle == null) {
-            return new Decision.Keep(effect.step());
+            return keep(effect);
         }
         return ask(
                 effect,
