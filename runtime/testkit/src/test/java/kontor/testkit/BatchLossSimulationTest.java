@@ -167,7 +167,7 @@ class BatchLossSimulationTest {
     void aBatchThatLosesMessagesEitherAsksOrHasEachEffectOnce() {
         var played = new AtomicInteger();
         var completed = new AtomicInteger();
-        Seeds.first(SEEDS, 1999, 4377, 7757, 23436, 37428, 48031)
+        Seeds.first(SEEDS, 1178, 1999, 4377, 7757, 23436, 37428, 48031)
                 .forEach(seed -> FlowStage.withoutCrash(Drawn.class, stage -> {
                     played.incrementAndGet();
                     completed.addAndGet(new Story(stage, new SplittableRandom(seed)).play() ? 1 : 0);

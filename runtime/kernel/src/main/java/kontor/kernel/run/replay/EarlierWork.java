@@ -237,7 +237,7 @@ public final class EarlierWork {
                 .filter(one -> one.step.target().equals(step.target()))
                 .toList();
         var earlier = originals.stream()
-                .filter(one -> one.hash.equals(hash) && one.mayHaveOutcomeOf(step))
+                .filter(one -> (one.hash.equals(hash) || StepKind.SLEEP.is(step)) && one.mayHaveOutcomeOf(step))
                 .findFirst()
                 .or(() -> originals.stream()
                         .filter(one -> Objects.equals(one.step.outcome(), step.outcome())
@@ -289,14 +289,14 @@ public final class EarlierWork {
     // What a line-up has not taken over may still lie ahead of it, so that comes after its own steps.
     private BatchPosition position() {
         if (position == null) {
+            var order = Comparator.<Earlier>comparingInt(one -> -one.lineup).thenComparingInt(one -> one.position);
+            byAction.values().forEach(same -> same.sort(order));
             position = new BatchPosition(
                     mentions,
-                    byAction.values().stream()
+                    stepsOf(byAction.values().stream()
                             .flatMap(List::stream)
-                            .sorted(Comparator.<Earlier>comparingInt(one -> -one.lineup)
-                                    .thenComparingInt(one -> one.position))
-                            .map(one -> one.step)
-                            .toList());
+                            .sorted(order)
+                            .toList()));
         }
         return position;
     }
@@ -348,13 +348,7 @@ public final class EarlierWork {
                 one -> one.step);
         return switch (role(kind)) {
             case READ -> observed(same, isOwn(identical) ? identical.getFirst() : null);
-            case PAUSE ->
-                observed(
-                        same,
-                        same.stream()
-                                .filter(one -> order.isAhead(one.step))
-                                .findFirst()
-                                .orElse(null));
+            case PAUSE -> paused(same);
             case NONE -> new Verdict.New();
             case EFFECT -> {
                 var about = mentions.in(target, request);
@@ -382,6 +376,15 @@ public final class EarlierWork {
         }
         pass(same, found);
         return found.hasAnswer() || wasRefused(found.step) ? new Verdict.Done(found.step) : new Verdict.New();
+    }
+
+    // Nothing says whose pause it was, so it does not move the position.
+    private Verdict paused(List<Earlier> same) {
+        var found = same.stream().filter(one -> position().isAhead(one.step)).findFirst();
+        found.ifPresent(same::remove);
+        return found.filter(Earlier::hasAnswer)
+                .<Verdict>map(one -> new Verdict.Done(one.step))
+                .orElseGet(Verdict.New::new);
     }
 
     private Verdict identical(List<Earlier> same, List<Earlier> identical) {
