@@ -243,7 +243,8 @@ public final class EarlierWork {
                         .filter(one -> Objects.equals(one.step.outcome(), step.outcome())
                                 || step.attempts() > one.step.attempts())
                         .filter(one -> one.hasLostRequest()
-                                || mentions.hasShortened(one.step, step.target(), StepArguments.without(step)))
+                                || mentions.hasShortened(
+                                        one.step, step.target(), StepArguments.without(step), mentions.in(step)))
                         .findFirst())
                 .orElse(null);
         if (earlier == null) {
@@ -448,7 +449,7 @@ public final class EarlierWork {
             return new Verdict.New();
         }
         var found = done.stream()
-                .filter(one -> !one.hasLostRequest() && mentions.hasShortened(one.step, target, request))
+                .filter(one -> !one.hasLostRequest() && mentions.hasShortened(one.step, target, request, about))
                 .findFirst()
                 .or(() -> done.stream()
                         .filter(one -> one.step.equals(candidate) && isErasedSame(one, target, about))

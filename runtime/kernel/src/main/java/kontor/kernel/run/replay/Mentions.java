@@ -129,10 +129,9 @@ public final class Mentions {
         return new Named(named, values, hasDeparted, hasPresent);
     }
 
-    /** Whether an earlier step is this one, made for its messages and for others that have left the batch. */
-    boolean hasShortened(StepRecord earlier, String target, JsonNode request) {
+    /** Whether an earlier step is this one, made for its messages and for others that have left the batch. {@code now} is what it names. */
+    boolean hasShortened(StepRecord earlier, String target, JsonNode request, Named now) {
         var before = in(earlier);
-        var now = in(target, request);
         if (!earlier.target().equals(target) || !before.values().equals(now.values())) {
             return false;
         }

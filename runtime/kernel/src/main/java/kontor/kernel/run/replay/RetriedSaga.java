@@ -169,9 +169,7 @@ final class RetriedSaga {
         if (cutOff.stream().anyMatch(step -> kind.is(step) && isSame.test(step))) {
             return carryOutNew();
         }
-        var forLongerList = batch == null
-                ? null
-                : earlier.remove(action, step -> batch.mentions.hasShortened(step, target, request));
+        var forLongerList = batch == null ? null : takeForLongerList(batch.mentions, action, target, request);
         // With a new id, another entity may serve the same purpose.
         var other = forLongerList != null ? forLongerList : takeSimilar(action, drawn > 0, target, request);
         if (other == null) {
@@ -222,6 +220,11 @@ final class RetriedSaga {
             batch.position.addNewEffect();
         }
         return new Decision.CarryOut();
+    }
+
+    private @Nullable SagaEffect takeForLongerList(Mentions mentions, String action, String target, JsonNode request) {
+        var about = mentions.in(target, request);
+        return earlier.remove(action, step -> mentions.hasShortened(step, target, request, about));
     }
 
     private @Nullable SagaEffect takeSimilar(String action, boolean hasNewId, String target, JsonNode request) {
